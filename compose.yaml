@@ -38,7 +38,6 @@ x-node-environment: &node-environment
   TALLYSTICK_OPEN_NETWORK: "true"
   TALLYSTICK_NODE_KEY: /keys/nodes.key
   TALLYSTICK_METRICS: 0.0.0.0:9100
-  TALLYSTICK_THREADING: quiet
   TALLYSTICK_WHEN_EMPTY: reseed
   PROBE_PORT: "9100"
 

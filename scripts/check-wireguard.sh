@@ -129,7 +129,7 @@ start_exchange() {
     bootstrap=$(tally keys new operator.key | grep -oEm1 '[0-9a-f]{64}')
     for n in 1 2 3; do
         printf '%s\n' "$(block properties)" "folder=node-$n" "memberId=$((n - 1))" "metrics=10.8.0.$n:9100" nodeKey=nodes.key \
-            "bootstrapKey=$bootstrap" threading=quiet warmUp=off heartbeatTimeout=2s >"node-$n.properties"
+            "bootstrapKey=$bootstrap" warmUp=off heartbeatTimeout=2s >"node-$n.properties"
         start_node $n
     done
     local store=(-keystore gateway.p12 -storepass:env TALLY_TLS_PASSWORD)

@@ -2,7 +2,7 @@
 node:
   heap: 512m
   javaOptions: -XX:+UseSerialGC -XX:TieredStopAtLevel=1
-  settings: {threading: quiet, heartbeatTimeout: 2s, diskWarning: 0}
+  settings: {heartbeatTimeout: 2s, diskWarning: 0}
 gateway: {heap: 384m}
 fix: {replicas: 1, heap: 256m}
 binary: {enabled: true, replicas: 1, heap: 256m, tlsSecret: tallystick-tls}

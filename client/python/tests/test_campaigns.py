@@ -91,7 +91,7 @@ def test_bots_have_the_recorded_fills_after_kills_of_gateways_and_the_leader(tmp
     cluster, stopped = tmp_path / "cluster", threading.Event()
     with ExitStack() as parts:
         parts.callback(tally, "cluster", "stop", "--dir", cluster)
-        tally("cluster", "start", "--nodes=3", "--threading=quiet", "--no-feed", "--dir", cluster)
+        tally("cluster", "start", "--nodes=3", "--no-feed", "--dir", cluster)
         setup = "instrument add ABC\nparticipant add ANN\nparticipant add BEN\n"
         tally("shell", "--cluster", cluster, "--history", tmp_path / "history", stdin=setup)
         gateways = []
@@ -152,7 +152,7 @@ def test_a_client_trades_on_two_shards_and_its_stream_outlasts_a_kill(tmp_path):
     cluster = tmp_path / "cluster"
     with ExitStack() as parts:
         parts.callback(tally, "cluster", "stop", "--dir", cluster)
-        tally("cluster", "start", "--shards=2", "--nodes=1", "--threading=quiet", "--no-feed", "--dir", cluster)
+        tally("cluster", "start", "--shards=2", "--nodes=1", "--no-feed", "--dir", cluster)
         setup = [
             "instrument add ABC --shard 0",
             "instrument add XYZ --shard 1",

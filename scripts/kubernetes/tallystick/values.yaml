@@ -44,7 +44,7 @@ node:
   javaOptions: >-
     -Xms256m -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:GuaranteedSafepointInterval=0
     -XX:PretenureSizeThreshold=1m -XX:+UseTransparentHugePages --add-opens=java.base/sun.nio.ch=ALL-UNNAMED
-  # Settings of docs/reference/settings.md, such as `threading: quiet`.
+  # Settings of docs/reference/settings.md, such as `heartbeatTimeout: 2s`.
   settings:
     # Fits a link of 1,400 bytes. `javaOptions` below has the same for the clients.
     mtu: 1344

@@ -161,7 +161,7 @@ public final class EventTail {
 
     /** Writes the same of the first running node that answers, and the rest of the next if that is lost. */
     public DumpResult follow(List<ArchiveAddress> archives, long fromSeq, long last, EventStreamListener listener) {
-        try (ClientDriver driver = ClientDriver.launch(Threading.QUIET)) {
+        try (ClientDriver driver = ClientDriver.launch(Threading.AUTO)) {
             long first = prepare(archives, fromSeq, last);
             List<String> channels =
                     archives.stream().map(ArchiveAddress::channel).toList();

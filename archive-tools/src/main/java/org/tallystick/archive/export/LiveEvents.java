@@ -48,7 +48,7 @@ final class LiveEvents implements EventStreamListener {
 
     /** Reads until the feed is over or the export is stopped; {@code onCaughtUp} runs whenever nothing is left to read. */
     void read(ExportFeed feed, BooleanSupplier isStopped, Runnable onCaughtUp) {
-        try (ClientDriver driver = ClientDriver.launch(Threading.QUIET)) {
+        try (ClientDriver driver = ClientDriver.launch(Threading.AUTO)) {
             EventStreamConfig config = EventStreamConfig.of(driver.folder(), archives)
                     .responsesTo(ArchiveAddress.replyChannel(addresses))
                     .key(addresses.get(0).key());

@@ -62,7 +62,7 @@ public final class NodeArchive implements NodeSource {
     private NodeArchive(ArchiveAddress address) {
         this.address = address;
         this.replyChannel = address.replyChannel();
-        this.driver = ClientDriver.launch(Threading.QUIET);
+        this.driver = ClientDriver.launch(Threading.AUTO);
         this.driverFolder = new DeletedOnExit(new File(driver.folder()));
     }
 

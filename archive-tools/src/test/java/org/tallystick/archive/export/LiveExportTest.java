@@ -39,7 +39,6 @@ import org.tallystick.flow.run.FlowRun;
 import org.tallystick.flow.run.RunSummary;
 import org.tallystick.flow.run.SessionRunner;
 import org.tallystick.node.Durability;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.TestPorts;
@@ -67,7 +66,6 @@ final class LiveExportTest {
         cluster = LocalCluster.start(LocalClusterConfig.builder(TestPorts.clusterFolder(folder))
                 .nodes(1)
                 .durability(Durability.MEMORY)
-                .threading(Threading.QUIET)
                 .jvmFlag("-XX:TieredStopAtLevel=1")
                 .build());
     }

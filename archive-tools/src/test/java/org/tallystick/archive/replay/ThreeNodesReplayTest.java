@@ -31,7 +31,6 @@ import org.tallystick.flow.run.RunSummary;
 import org.tallystick.flow.run.SessionRunner;
 import org.tallystick.node.Durability;
 import org.tallystick.node.NodeSettings;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.NodeStatus;
@@ -65,7 +64,6 @@ class ThreeNodesReplayTest {
                 .nodes(3)
                 .durability(Durability.MEMORY)
                 // Three other classes of tests use the cores, too: with the defaults, election follows election.
-                .threading(Threading.QUIET)
                 .setting(NodeSettings.Key.HEARTBEAT_TIMEOUT.text, "2s")
                 .heap("256m")
                 .build());

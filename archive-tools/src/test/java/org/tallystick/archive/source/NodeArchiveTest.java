@@ -188,7 +188,7 @@ final class NodeArchiveTest {
 
         try (RunningNode node = impatientNode(other);
                 NodeArchive archive = NodeArchive.connect(node.archive());
-                ClientDriver driver = ClientDriver.launch(Threading.QUIET);
+                ClientDriver driver = ClientDriver.launch(Threading.AUTO);
                 AeronArchive silent = AeronArchive.connect(new AeronArchive.Context()
                         .aeronDirectoryName(driver.folder())
                         .controlRequestChannel("aeron:udp?endpoint=" + node.archive())

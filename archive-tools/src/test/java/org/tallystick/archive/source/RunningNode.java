@@ -26,7 +26,6 @@ import org.tallystick.node.Durability;
 import org.tallystick.node.ExchangeNode;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeConfig;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.NodeThread;
 import org.tallystick.testing.Polling;
@@ -85,7 +84,6 @@ public final class RunningNode implements ConnectionListener, SessionListener, A
         node = new ExchangeNode(NodeConfig.builder(folder)
                 .member(0, List.of(member))
                 .durability(Durability.MEMORY)
-                .threading(Threading.QUIET, List.of())
                 .build());
         thread = new NodeThread(node).start();
         until(thread::isReady);

@@ -32,7 +32,6 @@ import org.tallystick.flow.run.SessionRunner;
 import org.tallystick.node.Durability;
 import org.tallystick.node.ExchangeNode;
 import org.tallystick.node.NodeSettings;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.LocalNode;
@@ -69,7 +68,6 @@ final class RecordedCluster {
         this.local = LocalCluster.prepare(LocalClusterConfig.builder(folder.resolve("cluster"))
                 .nodes(NODES)
                 .durability(Durability.MEMORY)
-                .threading(Threading.QUIET)
                 .setting(NodeSettings.Key.HEARTBEAT_TIMEOUT.text, "1s")
                 .setting(NodeSettings.Key.LOG_TERM_LENGTH.text, "256k")
                 .setting(NodeSettings.Key.TERM_LENGTH.text, "256k")

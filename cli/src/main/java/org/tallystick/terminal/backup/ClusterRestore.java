@@ -29,6 +29,7 @@ import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.SettingsNote;
+import org.tallystick.node.StoredThreading;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
@@ -59,6 +60,7 @@ public final class ClusterRestore {
         folder = cluster.toAbsolutePath().normalize();
         root = isInShards || hasLostShardFile() ? folder.getParent() : SettingFiles.rootOf(folder);
         settings = SettingFiles.properties(folder.resolve(SettingFiles.CLUSTER));
+        StoredThreading.decode(settings);
     }
 
     /** Whether the backup's shard file would name this directory, which has none beside it. */
@@ -205,7 +207,9 @@ public final class ClusterRestore {
 
     private void checkExisting(Map<String, String> wanted) throws IOException {
         wanted.forEach((key, value) -> {
-            if (!key.startsWith(SavedSettings.SET) && !value.equals(settings.get(key))) {
+            if (SavedSettings.THREADING.equals(key) && !value.equals(settings.get(key))) {
+                plan.notes.add("threading: stays " + settings.get(key) + " until a start names another");
+            } else if (!key.startsWith(SavedSettings.SET) && !value.equals(settings.get(key))) {
                 throw new IllegalArgumentException(folder + " was first started with " + key + " " + settings.get(key)
                         + "; you asked for " + value + ". Use a new folder for other settings");
             }
@@ -317,6 +321,7 @@ public final class ClusterRestore {
                     "seal: restored to " + folder.resolve(SealFolder.NAME) + ". It continues under a new origin");
         }
         writeKeys();
+        StoredThreading.encode(settings);
         Attachments.addMissing(folder, Map.of(SettingFiles.CLUSTER, SettingsNote.bytes(settings)));
         addSaved(folder, SettingFiles.FEED);
         SettingsNote.writeClusterId(folder, plan.span.clusterId());

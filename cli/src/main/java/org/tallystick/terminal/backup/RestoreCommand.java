@@ -74,7 +74,7 @@ final class RestoreCommand extends TallyCommand {
     @Option(
             names = "--threading",
             paramLabel = "PROFILE",
-            description = "For a new cluster: local, quiet or dedicated; default: as in the backup, else local.")
+            description = "For a new cluster: auto, local, quiet or dedicated; default: as in the backup, else auto.")
     private Threading threading;
 
     @Option(

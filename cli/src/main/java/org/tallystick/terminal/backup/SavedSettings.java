@@ -18,6 +18,7 @@ import org.tallystick.archive.restore.LoggedAccess;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.SettingsNote;
+import org.tallystick.node.StoredThreading;
 import org.tallystick.node.access.AccessConfig;
 
 /** How the cluster of a backup was run, in the keys of {@code cluster.properties}, and what would be weaker than that. */
@@ -52,6 +53,7 @@ public final class SavedSettings {
         this.backup = backup;
         files = backup.attachments().settings();
         cluster = parse(SettingFiles.CLUSTER);
+        StoredThreading.decode(cluster);
         Map<String, String> node = parse(Attachments.NODE_FILE);
         Map<String, String> place = parse(SettingFiles.PLACE);
         directory = place.isEmpty() ? null : Path.of(place.get(SettingFiles.DIRECTORY));

@@ -74,7 +74,7 @@ final class ClusterCommands {
             description = {
                 "Starts the nodes that are not running.",
                 "Waits until there is a leader and every node takes part. The nodes keep running when this command",
-                "has ended. The first start fixes the nodes' ports, durability and threading. A new",
+                "has ended. The first start fixes the nodes' ports and durability. A new",
                 "exchange is empty: its first client sends the genesis, which sets its clock and its limits. A feed",
                 "process ('tally feed') is started beside the nodes."
             },
@@ -110,7 +110,8 @@ final class ClusterCommands {
         @Option(
                 names = "--threading",
                 paramLabel = "PROFILE",
-                description = "How each node uses the cores, local, quiet or dedicated; default: local.")
+                description =
+                        "How each node uses the cores: auto, local, quiet or dedicated; default: as before, else auto.")
         private Threading threading;
 
         @Option(names = "--heap", paramLabel = "BYTES", description = "Maximum heap of a node; default: 4g.")

@@ -294,8 +294,9 @@ final class ClusterTrialCommands {
         @Option(
                 names = "--threading",
                 paramLabel = "PROFILE",
-                defaultValue = "local",
-                description = "How each node uses the cores: local, quiet or dedicated; default: ${DEFAULT-VALUE}.")
+                defaultValue = "auto",
+                description =
+                        "How each node uses the cores: auto, local, quiet or dedicated; default: ${DEFAULT-VALUE}.")
         private Threading threading;
 
         @Option(

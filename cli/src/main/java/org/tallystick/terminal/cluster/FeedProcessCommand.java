@@ -110,8 +110,8 @@ public final class FeedProcessCommand extends TallyCommand {
             names = "--threading",
             paramLabel = "PROFILE",
             description =
-                    "How it waits: quiet sleeps until an event comes, local yields, dedicated spins; default: quiet.")
-    private Threading threading = Threading.QUIET;
+                    "How it waits: auto and quiet sleep until an event comes, local yields, dedicated spins; default: auto.")
+    private Threading threading = Threading.AUTO;
 
     @Mixin
     private MetricsPages pages;

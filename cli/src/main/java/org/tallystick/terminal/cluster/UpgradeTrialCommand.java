@@ -38,7 +38,7 @@ final class UpgradeTrialCommand extends ClusterTrialCommands.Trial {
             names = "--threading",
             paramLabel = "PROFILE",
             defaultValue = "quiet",
-            description = "How each node uses the cores: local, quiet or dedicated; default: ${DEFAULT-VALUE}.")
+            description = "How each node uses the cores: auto, local, quiet or dedicated; default: ${DEFAULT-VALUE}.")
     private Threading threading;
 
     @Override

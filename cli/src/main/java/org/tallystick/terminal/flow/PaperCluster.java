@@ -18,7 +18,6 @@ import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.node.Durability;
 import org.tallystick.node.NodeSettings;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 
@@ -47,7 +46,6 @@ final class PaperCluster implements AutoCloseable {
         cluster = LocalCluster.start(LocalClusterConfig.builder(folder)
                 .nodes(1)
                 .durability(Durability.MEMORY)
-                .threading(Threading.QUIET)
                 .setting(NodeSettings.Key.WARM_UP.text, "off")
                 .build());
         exchange = RemoteExchange.at(cluster).open();

@@ -125,7 +125,7 @@ final class SealRunCommand extends TallyCommand {
                 ? new ClusterWait(() -> false, pages::notReady, this::warn)
                         .untilRouted(() -> ArchiveAddress.replyChannel(archives))
                 : ArchiveAddress.replyChannel(archives);
-        try (ClientDriver driver = ClientDriver.launch(Threading.QUIET)) {
+        try (ClientDriver driver = ClientDriver.launch(Threading.AUTO)) {
             EventStreamConfig config = EventStreamConfig.of(
                             driver.folder(),
                             archives.stream().map(ArchiveAddress::channel).toList())

@@ -79,7 +79,7 @@ record PartProcess(
 
     /** Whether it runs as the venue file now says. */
     boolean isCurrent(Venue venue, Part part) {
-        return settings.equals(digest(venue.settings(part)));
+        return settings.equals(digest(venue.settings(part))) && (!part.isNode() || venue.hasCurrentThreading(part));
     }
 
     /** A process that has ended has no command line, even before its parent notices. */

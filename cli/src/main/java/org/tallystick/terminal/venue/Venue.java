@@ -21,6 +21,7 @@ import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
+import org.tallystick.node.SettingsNote;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.terminal.backup.SettingFiles;
 import org.tallystick.terminal.console.VenueFolder;
@@ -278,6 +279,14 @@ final class Venue {
                                                 .mapToObj(this::members)
                                                 .toList()
                                         : members(part.shard())));
+    }
+
+    /** Whether a node last started with the threading that the file names, as far as it has noted that. */
+    boolean hasCurrentThreading(Part node) {
+        Map<String, String> noted = SettingsNote.read(folder(node.shard()).resolve("node-" + node.index()));
+        return file.threading == null
+                || noted.isEmpty()
+                || file.threading.equals(noted.getOrDefault(VenueFile.THREADING, "auto"));
     }
 
     /** These parts find the backup in the venue file. */

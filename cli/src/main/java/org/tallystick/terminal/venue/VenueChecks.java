@@ -111,11 +111,11 @@ final class VenueChecks {
                             + ". Changing that interrupts trading, so it is a step of its own: run 'tally cluster resize --nodes "
                             + file.nodes + " --dir " + Wording.quoted(venue.folder.toString())
                             + "', and then 'tally venue up'");
-            Map.of(VenueFile.DURABILITY, file.durability, VenueFile.THREADING, file.threading)
-                    .forEach((key, wanted) -> conf.require(
-                            wanted.equals(started.getProperty(key, wanted)),
-                            key,
-                            "the first start fixed it at " + started.getProperty(key)));
+            String durability = started.getProperty(VenueFile.DURABILITY, file.durability);
+            conf.require(
+                    file.durability.equals(durability),
+                    VenueFile.DURABILITY,
+                    "the first start fixed it at " + durability);
         }
     }
 
@@ -132,7 +132,7 @@ final class VenueChecks {
                             NodeSettings.Key.DURABILITY.variable(),
                             file.durability,
                             NodeSettings.Key.THREADING.variable(),
-                            file.threading,
+                            Objects.toString(file.threading, "auto"),
                             NodeSettings.Key.MEMBERS.variable(),
                             venue.members(0).stream().map(Member::toString).collect(Collectors.joining(","))),
                     settings);

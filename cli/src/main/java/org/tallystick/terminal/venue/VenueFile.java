@@ -53,7 +53,10 @@ final class VenueFile {
     final int ports;
     final int feeds;
     final String durability;
+
+    /** Null keeps that of the last start. */
     final String threading;
+
     final List<InetSocketAddress> http;
     final List<InetSocketAddress> fix;
     final List<InetSocketAddress> binary;
@@ -79,7 +82,7 @@ final class VenueFile {
         conf.require(
                 feeds <= nodes, FEEDS, "at most one for each node, because clients look for them beside the nodes");
         durability = conf.get(DURABILITY, "disk", "disk|memory", "disk or memory");
-        threading = conf.get(THREADING, "quiet", "quiet|local|dedicated", "quiet, local or dedicated");
+        threading = conf.get(THREADING, null, "auto|quiet|local|dedicated", "auto, quiet, local or dedicated");
         http = addresses("http", MAX_GATEWAYS, MAX_PORT);
         fix = addresses("fix", MAX_GATEWAYS, MAX_PORT + 1 - shards);
         // Not 9880: that is the usual FIX port of shard 2, and a second venue would have to move it.

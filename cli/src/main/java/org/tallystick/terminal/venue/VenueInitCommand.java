@@ -34,12 +34,12 @@ final class VenueInitCommand extends VenueJob {
 
             nodes = 1 # 1, 3 or 5
             heap = 4g # the most that a node may use
+            threading = auto # how a node uses the cores
 
             # Decide these before the first start.
             shards = 1 # clusters; only a venue with 2 or more can add some
             ports = 20000 # the first of 100 loopback ports for each shard
             durability = disk # what an acknowledged order survives: disk or memory
-            threading = quiet # 'local' is faster, and keeps a core busy per node
 
             # Each of these can be 'off'.
             http = 127.0.0.1:8080 # API and trading page; commas separate several

@@ -51,7 +51,10 @@ record VenueNodes(Venue venue, Duration timeout, Consumer<String> say) {
         LocalClusterConfig.Builder config = LocalClusterConfig.builder(venue.folder(shard))
                 .nodes(file.nodes)
                 .durability(Wording.value(Durability.class, VenueFile.DURABILITY, file.durability))
-                .threading(Wording.value(Threading.class, VenueFile.THREADING, file.threading))
+                .threading(
+                        file.threading == null
+                                ? null
+                                : Wording.value(Threading.class, VenueFile.THREADING, file.threading))
                 .heap(file.heap(PartKind.NODE))
                 .jvmFlag(PartProcess.flag(venue, venue.parts(PartKind.NODE).get(0)));
         venue.nodeFlags(shard).forEach(config::jvmFlag);

@@ -205,10 +205,11 @@ final class VenueRestoreCommand extends VenueJob {
                 Integer.toString(venue.file.nodes),
                 SavedSettings.DURABILITY,
                 venue.file.durability,
-                SavedSettings.THREADING,
-                venue.file.threading,
                 SavedSettings.BASE_PORT,
                 Integer.toString(venue.members(plan.shard).get(0).basePort())));
+        if (venue.file.threading != null) {
+            wanted.put(SavedSettings.THREADING, venue.file.threading);
+        }
         venue.nodeSettings().forEach((key, value) -> wanted.put(SavedSettings.SET + key, value));
         restore.check(wanted, keys);
         plan.checkNotWeaker(venue.folder.resolve(VenueFolder.FILE), wanted);

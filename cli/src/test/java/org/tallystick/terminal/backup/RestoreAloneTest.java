@@ -34,7 +34,7 @@ import org.tallystick.terminal.shell.Typed;
 @Timeout(550)
 @Tag("process")
 final class RestoreAloneTest {
-    private static final String NEW = " --nodes 1 --threading quiet --no-feed";
+    private static final String NEW = " --nodes 1 --no-feed";
 
     @TempDir
     private Path dir;

@@ -60,7 +60,7 @@ final class RestoreAndPurgeTest implements SessionListener {
 
     @Test
     void shouldPurgeReseedAndRestore() throws IOException {
-        done("cluster start --dir @/c --require-keys --durability memory --threading quiet --set heartbeatTimeout=3s"
+        done("cluster start --dir @/c --require-keys --durability memory --set heartbeatTimeout=3s"
                 + " --set segmentLength=128k --set logTermLength=128k");
         cluster = LocalCluster.open(dir.resolve("c"));
         trade(ORDERS);

@@ -34,7 +34,7 @@ final class RunningClientsTest {
 
     @Test
     void shouldTellATraderAndAPublicFeedOfTheRestore() {
-        run("cluster start --dir @/c --nodes 1 --threading quiet");
+        run("cluster start --dir @/c --nodes 1");
         try (LocalCluster cluster = LocalCluster.open(dir.resolve("c"));
                 RemoteExchange exchange = RemoteExchange.at(cluster)
                         .timeout(Duration.ofMinutes(4))

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.Polling;
@@ -36,7 +35,6 @@ final class BitRotTest {
         nodes = new FolderOfNodes(
                 dir,
                 LocalClusterConfig.builder(TestPorts.clusterFolder(dir))
-                        .threading(Threading.QUIET)
                         .jvmFlag("-XX:TieredStopAtLevel=1")
                         .setting("requireKeys", "true")
                         .setting("heartbeatTimeout", "3s"));

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.ExitCode;
 import org.tallystick.node.Member;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.TestPorts;
@@ -48,7 +47,6 @@ final class ChangingMembersTest {
                 dir,
                 LocalClusterConfig.builder(TestPorts.clusterFolder(dir))
                         .nodes(5)
-                        .threading(Threading.QUIET)
                         .setting("requireKeys", "true")
                         .setting("heartbeatTimeout", "5s")
                         .setting("whenEmpty", "reseed"));

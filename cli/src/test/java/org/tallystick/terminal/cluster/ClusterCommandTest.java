@@ -102,17 +102,7 @@ final class ClusterCommandTest {
 
     /** Both find all three nodes running, of which each was started once. */
     private void startTwiceAtOnce() throws Exception {
-        String[] start = {
-            "start",
-            "--no-feed",
-            "--nodes",
-            "3",
-            "--durability",
-            "memory",
-            "--threading",
-            "quiet",
-            "--set=heartbeatTimeout=2s"
-        };
+        String[] start = {"start", "--no-feed", "--nodes", "3", "--durability", "memory", "--set=heartbeatTimeout=2s"};
         CompletableFuture<Said> other = CompletableFuture.supplyAsync(() -> tally(start));
         done(start);
         assertEquals(

@@ -47,7 +47,6 @@ final class ClusterSoakCommandTest {
                 "--rate=500",
                 "--kill-every=3s",
                 "--quiet-for=1s",
-                "--threading=quiet",
                 "--durability=memory",
                 "--set=heartbeatTimeout=1s",
                 "--set=snapshotInterval=2s");

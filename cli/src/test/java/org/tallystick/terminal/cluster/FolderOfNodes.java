@@ -15,7 +15,6 @@ import org.tallystick.codecs.JvmFlags;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Member;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.TestPorts;
@@ -35,7 +34,6 @@ final class FolderOfNodes {
                 dir,
                 LocalClusterConfig.builder(TestPorts.clusterFolder(dir))
                         .durability(Durability.MEMORY)
-                        .threading(Threading.QUIET)
                         .setting("requireKeys", "true")
                         .setting("whenEmpty", whenEmpty)
                         .setting("heartbeatTimeout", "3s")

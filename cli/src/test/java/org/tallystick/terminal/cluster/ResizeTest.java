@@ -34,7 +34,6 @@ import org.tallystick.engine.block.BlockHashes;
 import org.tallystick.engine.block.Blocks;
 import org.tallystick.node.ExchangeNode;
 import org.tallystick.node.NodeConfig;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.TestPorts;
@@ -60,7 +59,6 @@ final class ResizeTest {
                 dir,
                 LocalClusterConfig.builder(folder)
                         .nodes(1)
-                        .threading(Threading.QUIET)
                         .jvmFlag("-XX:TieredStopAtLevel=1")
                         .setting("requireKeys", "true")
                         .setting("logTermLength", "128k")
@@ -178,7 +176,7 @@ final class ResizeTest {
     @Test
     void shouldResizeEveryShard() {
         try {
-            nodes.expect(DONE, "cluster start --dir @/s --shards 2 --nodes 1 --threading quiet --no-feed");
+            nodes.expect(DONE, "cluster start --dir @/s --shards 2 --nodes 1 --no-feed");
             nodes.expect(DONE, "instrument add ABC --cluster @/s --shard 1");
             nodes.expect(DONE, "order sell 100 ABC at 10.05 gtc --cluster @/s");
             nodes.expect(DONE, "cluster stop --dir @/s --shard 0");

@@ -31,7 +31,6 @@ import org.tallystick.client.GenesisParameters;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.node.Durability;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.LocalClusterException;
@@ -241,7 +240,6 @@ final class WrongClockTest {
         LocalClusterConfig.Builder config = LocalClusterConfig.builder(TestPorts.clusterFolder(dir))
                 .nodes(count)
                 .durability(Durability.MEMORY)
-                .threading(Threading.QUIET)
                 .jvmFlag("-XX:TieredStopAtLevel=1")
                 .setting("warmUp", "off")
                 .setting("heartbeatTimeout", "1s")

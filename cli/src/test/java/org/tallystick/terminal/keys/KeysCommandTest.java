@@ -87,7 +87,6 @@ final class KeysCommandTest {
     void shouldAdmitKeysAloneThroughAFailover() throws IOException {
         cluster = LocalCluster.prepare(LocalClusterConfig.builder(dir)
                 .durability(Durability.MEMORY)
-                .threading(Threading.QUIET)
                 .setting("heartbeatTimeout", "1s")
                 .setting("connectionTimeout", "2m")
                 .jvmFlag("-XX:TieredStopAtLevel=1")

@@ -28,7 +28,6 @@ import org.tallystick.node.Durability;
 import org.tallystick.node.ExchangeNode;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeConfig;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.terminal.Tally;
 import org.tallystick.testing.NodeThread;
@@ -83,7 +82,6 @@ final class AdminDrivers implements AutoCloseable {
         NodeConfig config = NodeConfig.builder(dir.resolve("node-" + shard))
                 .member(0, Member.parse(members.get(shard)))
                 .durability(Durability.MEMORY)
-                .threading(Threading.QUIET, List.of())
                 .logFile(dir.resolve("node-" + shard + ".log"))
                 .build();
         nodes[shard] = new NodeThread(new ExchangeNode(config)).start();

@@ -45,8 +45,7 @@ final class RelayProcessTest {
 
     @Test
     void shouldMoveEveryTransferOnce() throws IOException {
-        Typed.alone("cluster start --shards 2 --nodes 1 --threading quiet --no-feed --dir " + dir)
-                .done();
+        Typed.alone("cluster start --shards 2 --nodes 1 --no-feed --dir " + dir).done();
         try (Seat seat = new Seat(LocalCluster.open(dir.resolve("shard-0")), dir)) {
             seat.type(
                             "participant add ALICE",

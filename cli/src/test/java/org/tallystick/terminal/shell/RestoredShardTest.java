@@ -46,7 +46,7 @@ final class RestoredShardTest {
 
     @Test
     void shouldPayOutNoMoreThanWasDeposited() throws IOException {
-        cluster("start --shards 2 --nodes 1 --threading quiet --no-feed").done();
+        cluster("start --shards 2 --nodes 1 --no-feed").done();
         Path first = shards().resolve("shard-0");
         try (Seat seat = new Seat(LocalCluster.open(first), shards())) {
             seat.type(

@@ -14,7 +14,6 @@ import org.jline.reader.Candidate;
 import org.jline.reader.Parser;
 import org.jline.reader.impl.DefaultParser;
 import org.tallystick.node.Durability;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.terminal.Tally;
@@ -34,12 +33,7 @@ final class Seat implements AutoCloseable {
     }
 
     Seat(Path dir, LocalClusterConfig.Builder config) {
-        this(
-                LocalCluster.start(config.nodes(1)
-                        .durability(Durability.MEMORY)
-                        .threading(Threading.QUIET)
-                        .build()),
-                dir);
+        this(LocalCluster.start(config.nodes(1).durability(Durability.MEMORY).build()), dir);
     }
 
     /** At a cluster that runs; the folder is its own, or that of all shards. */

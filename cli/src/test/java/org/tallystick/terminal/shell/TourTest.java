@@ -106,9 +106,7 @@ final class TourTest {
         String command = call.group(2).replace("$seq", seq).replace("$id", tokenId)
                 + (NEEDS_NO_CLUSTER.matcher(line).find() ? "" : " --dir " + cluster);
         if (call.group(1) == null) {
-            return Typed.alone(command.replace("--nodes ", "--threading quiet --nodes ")
-                            .replace("venue init", SMALL_VENUE))
-                    .done();
+            return Typed.alone(command.replace("venue init", SMALL_VENUE)).done();
         }
         Typed.alone(command + " --out " + dir.resolve("row")).done();
         seq = Files.readString(dir.resolve("row")).split(" ")[2];

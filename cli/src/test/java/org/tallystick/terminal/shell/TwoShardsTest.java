@@ -47,8 +47,7 @@ final class TwoShardsTest {
     @BeforeAll
     static void begin(@TempDir Path folder) {
         dir = folder;
-        cluster("start --shards 2 --nodes 1 --threading quiet --durability memory --no-feed")
-                .says("shard 0:", "shard 1:");
+        cluster("start --shards 2 --nodes 1 --durability memory --no-feed").says("shard 0:", "shard 1:");
         seat = new Seat(LocalCluster.open(dir.resolve("shard-0")), dir);
         seat.type("instrument list").says("no instruments");
         cluster("genesis --max-instruments 500").says("shard 1:", "now has these limits");

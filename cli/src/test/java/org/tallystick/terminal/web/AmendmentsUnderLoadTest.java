@@ -59,7 +59,6 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.node.Durability;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.TestPorts;
@@ -310,7 +309,6 @@ final class AmendmentsUnderLoadTest {
         cluster = LocalCluster.start(LocalClusterConfig.builder(folder)
                 .nodes(3)
                 .durability(Durability.MEMORY)
-                .threading(Threading.QUIET)
                 .heap("1g")
                 .setting("heartbeatTimeout", "5s")
                 .setting("segmentLength", "1m")
@@ -318,7 +316,7 @@ final class AmendmentsUnderLoadTest {
                 .build());
         cluster.feed().want(null, null);
         cluster.feed().startMissing(Tally.class.getName());
-        exchange = RemoteExchange.at(cluster).threading(Threading.QUIET).open();
+        exchange = RemoteExchange.at(cluster).open();
         try (MarketSetup market = MarketSetup.on(exchange)) {
             int usd = market.asset("USD", 2).id();
             market.instrument("GOLD", ClearingTerms.spot(market.asset("OZ", 0).id(), usd, 0, 1_000))

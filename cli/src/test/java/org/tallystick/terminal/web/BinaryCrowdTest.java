@@ -51,7 +51,6 @@ import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.node.Durability;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.ProcessUse;
@@ -87,7 +86,6 @@ class BinaryCrowdTest {
         cluster = LocalCluster.start(LocalClusterConfig.builder(folder)
                 .nodes(1)
                 .durability(Durability.MEMORY)
-                .threading(Threading.QUIET)
                 .heap("2g")
                 .build());
         cluster.feed().want(null, null);

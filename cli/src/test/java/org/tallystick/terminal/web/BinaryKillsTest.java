@@ -49,7 +49,6 @@ import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.node.Durability;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.TestPorts;
@@ -333,7 +332,6 @@ class BinaryKillsTest {
         cluster = LocalCluster.start(LocalClusterConfig.builder(folder)
                 .nodes(3)
                 .durability(Durability.MEMORY)
-                .threading(Threading.QUIET)
                 .heap("1g")
                 .setting("heartbeatTimeout", "3s")
                 .build());

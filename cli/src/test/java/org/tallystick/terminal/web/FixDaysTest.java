@@ -33,7 +33,6 @@ import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.client.trading.Trader;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.node.Durability;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.TestPorts;
@@ -81,7 +80,6 @@ class FixDaysTest {
         try (LocalCluster cluster = LocalCluster.start(LocalClusterConfig.builder(folder)
                         .nodes(1)
                         .durability(Durability.MEMORY)
-                        .threading(Threading.QUIET)
                         .heap("1g")
                         .build());
                 RemoteExchange exchange = RemoteExchange.at(cluster).open();

@@ -30,7 +30,6 @@ import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.node.Durability;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.TestPorts;
@@ -183,7 +182,6 @@ class FixKillsTest {
         cluster = LocalCluster.start(LocalClusterConfig.builder(folder)
                 .nodes(3)
                 .durability(Durability.MEMORY)
-                .threading(Threading.QUIET)
                 .heap("1g")
                 .setting("heartbeatTimeout", heartbeatTimeout)
                 .build());

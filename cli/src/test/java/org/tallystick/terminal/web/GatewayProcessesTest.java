@@ -26,7 +26,6 @@ import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.node.Durability;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.TestPorts;
@@ -60,7 +59,6 @@ class GatewayProcessesTest {
         try (LocalCluster cluster = LocalCluster.start(LocalClusterConfig.builder(folder)
                 .nodes(3)
                 .durability(Durability.MEMORY)
-                .threading(Threading.QUIET)
                 .setting("heartbeatTimeout", "1s")
                 .build())) {
             Running first = start();

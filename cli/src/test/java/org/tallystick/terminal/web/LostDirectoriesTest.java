@@ -60,8 +60,7 @@ final class LostDirectoriesTest {
 
     @BeforeEach
     void tradeAndPurge() throws IOException {
-        alone(
-                        "cluster start --dir @/c --nodes 1 --durability memory --threading quiet --set segmentLength=128k --set logTermLength=128k")
+        alone("cluster start --dir @/c --nodes 1 --durability memory --set segmentLength=128k --set logTermLength=128k")
                 .done();
         cluster = LocalCluster.open(dir.resolve("c"));
         Stream.of(

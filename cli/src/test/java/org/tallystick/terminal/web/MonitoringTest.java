@@ -41,7 +41,6 @@ import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.node.Durability;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.TestPorts;
@@ -96,7 +95,6 @@ final class MonitoringTest {
         cluster = LocalCluster.start(LocalClusterConfig.builder(folder)
                 .nodes(1)
                 .durability(Durability.MEMORY)
-                .threading(Threading.QUIET)
                 .setting("metrics", "127.0.0.1:" + PORTS.get("node"))
                 .build());
         try (RemoteExchange exchange = RemoteExchange.at(cluster).open();

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.Durability;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.TestPorts;
@@ -54,7 +53,6 @@ class ProbesTest {
         try (LocalCluster cluster = LocalCluster.prepare(LocalClusterConfig.builder(folder.resolve("c"))
                 .nodes(1)
                 .durability(Durability.MEMORY)
-                .threading(Threading.QUIET)
                 .build())) {
             int port = TestPorts.free();
             start(cluster, hosts, port, "gateway --wait --port " + port + " --data gateway");

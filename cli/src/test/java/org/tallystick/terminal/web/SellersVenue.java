@@ -33,7 +33,6 @@ import org.tallystick.gateway.binary.BinaryConfig;
 import org.tallystick.gateway.binary.BinaryGateway;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.node.Durability;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.TestPorts;
@@ -157,7 +156,6 @@ final class SellersVenue implements AutoCloseable {
         cluster = LocalCluster.start(LocalClusterConfig.builder(folder.resolve("cluster"))
                 .nodes(nodes)
                 .durability(Durability.MEMORY)
-                .threading(Threading.QUIET)
                 .heap("1g")
                 .setting("heartbeatTimeout", "3s")
                 .setting("connectionTimeout", silence.toSeconds() + "s")

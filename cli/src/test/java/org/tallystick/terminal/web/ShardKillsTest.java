@@ -26,7 +26,6 @@ import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.node.Durability;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.LocalShards;
@@ -70,7 +69,6 @@ class ShardKillsTest {
                 shard -> LocalClusterConfig.builder(shard)
                         .nodes(NODES)
                         .durability(Durability.MEMORY)
-                        .threading(Threading.QUIET)
                         .build()));
         token = new ApiTokens(folder.resolve("gateway")).create("ALICE", List.of("view", "trade"), "");
 

@@ -20,7 +20,6 @@ import org.tallystick.embedded.RemoteShards;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.node.Durability;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.LocalShards;
@@ -57,7 +56,6 @@ class TokenCommandTest {
         return LocalClusterConfig.builder(folder)
                 .nodes(1)
                 .durability(Durability.MEMORY)
-                .threading(Threading.QUIET)
                 .build();
     }
 

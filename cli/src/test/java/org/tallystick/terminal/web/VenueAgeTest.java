@@ -38,7 +38,6 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.node.Durability;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.TestPorts;
@@ -93,7 +92,6 @@ final class VenueAgeTest {
         try (LocalCluster cluster = LocalCluster.start(LocalClusterConfig.builder(folder)
                         .nodes(1)
                         .durability(Durability.MEMORY)
-                        .threading(Threading.QUIET)
                         .setting("warmUp", "off")
                         .setting("metrics", "127.0.0.1:" + metricsPort)
                         .build());

@@ -60,6 +60,7 @@ public final class EmbeddedExchange implements ExchangeEndpoint, AutoCloseable {
         try {
             node = new ExchangeNode(NodeConfig.builder(folder)
                     .durability(config.durability())
+                    .threading(org.tallystick.node.Threading.LOCAL, List.of())
                     .buffers(NodeConfig.Buffers.DEFAULT.withReportBacklog(config.reportBacklog()))
                     .build());
             if (config.threading() == Threading.OWN_THREAD) {

@@ -273,7 +273,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         private Path keyFile;
         private ClientKey key;
         private Duration timeout = Duration.ofSeconds(10);
-        private Threading threading = Threading.QUIET;
+        private Threading threading = Threading.AUTO;
         private String aeronFolder;
         private String address;
         private int shard = ANY_SHARD;
@@ -353,7 +353,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         /**
          * {@return this, with another way to wait}
          *
-         * @param value {@code QUIET}, the default, sleeps until a message comes, for 4 ms at most; {@code LOCAL} keeps a core busy
+         * @param value {@code AUTO}, the default, and {@code QUIET} sleep until a message comes, for 4 ms at most; {@code LOCAL} keeps a core busy
          */
         public Builder threading(Threading value) {
             threading = value;

@@ -55,7 +55,7 @@ class JvmFlagsTest {
         EVENTS(() -> new EventStreamReader(
                 EventStreamConfig.of("nowhere", List.of("aeron:ipc")),
                 (seq, topic, templateId, buffer, offset, length) -> {})),
-        DRIVER(() -> ClientDriver.launch(Threading.QUIET)),
+        DRIVER(() -> ClientDriver.launch(Threading.AUTO)),
         DRIVEN(ClientDriver::launchDriven),
         NODE(() -> new ExchangeNode(NodeConfig.builder(Path.of("nowhere")).build()).onStart()),
         CLUSTER(() -> LocalCluster.open(Path.of("nowhere"))),

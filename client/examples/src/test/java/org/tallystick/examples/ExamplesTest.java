@@ -33,7 +33,6 @@ import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.node.Durability;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.testing.Seeded;
@@ -56,7 +55,6 @@ class ExamplesTest {
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void shouldCountWhatTheEventStreamCountsThroughLeaderKills() throws Exception {
         try (LocalCluster cluster = LocalCluster.start(LocalClusterConfig.builder(folder)
-                        .threading(Threading.QUIET)
                         .durability(Durability.MEMORY)
                         .setting("heartbeatTimeout", "1s")
                         .jvmFlag("-XX:TieredStopAtLevel=1")

@@ -272,7 +272,7 @@ public record NodeConfig(
         private List<Member> members = List.of();
         private boolean isOpenNetwork;
         private Durability durability = Durability.DISK;
-        private Threading threading = Threading.LOCAL;
+        private Threading threading = Threading.AUTO;
         private List<Integer> cpus = List.of();
         private Buffers buffers = Buffers.DEFAULT;
         private int maxConnections = 1024;

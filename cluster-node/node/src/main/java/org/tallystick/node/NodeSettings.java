@@ -67,7 +67,7 @@ public final class NodeSettings {
                 "a readable private key",
                 "key with which the nodes authenticate each other; the same on all nodes"),
         DURABILITY("durability", "", "disk", "disk, memory", "what an acknowledged command survives"),
-        THREADING("threading", "", "local", "local, quiet, dedicated", "how the node uses the cores"),
+        THREADING("threading", "", "auto", "auto, local, quiet, dedicated", "how the node uses the cores"),
         CPUS(
                 "cpus",
                 "core,...",
@@ -330,7 +330,7 @@ public final class NodeSettings {
                     .access(access())
                     .durability(of(Key.DURABILITY, Durability.DISK, value -> oneOf(Durability.values(), value)))
                     .threading(
-                            of(Key.THREADING, Threading.LOCAL, value -> oneOf(Threading.values(), value)),
+                            of(Key.THREADING, Threading.AUTO, value -> oneOf(Threading.values(), value)),
                             of(Key.CPUS, List.of(), PinnedThreads::parse))
                     .heartbeatTimeout(durationOf(Key.HEARTBEAT_TIMEOUT, null, "100ms", "60s"))
                     .connectionTimeout(durationOf(Key.CONNECTION_TIMEOUT, "10s", "1s", "1h"))

@@ -221,7 +221,6 @@ class EmptyFolderTest {
                 .toList();
         return NodeConfig.builder(stored(memberId).path)
                 .durability(Durability.MEMORY)
-                .threading(Threading.QUIET, List.of())
                 .buffers(new NodeConfig.Buffers(8192, 1 << 20, 1 << 18, 1 << 22))
                 .heartbeatTimeout(HEARTBEAT_TIMEOUT)
                 .whenEmpty(whenEmpty)

@@ -35,11 +35,8 @@ class NodeProcessTest {
     Path folder;
 
     private Process start(String... settings) throws IOException {
-        List<String> flags = new ArrayList<>(List.of(
-                "-Xmx256m",
-                "-Dtallystick.folder=" + folder.resolve("data"),
-                "-Dtallystick.threading=quiet",
-                "-Dtallystick.durability=memory"));
+        List<String> flags = new ArrayList<>(
+                List.of("-Xmx256m", "-Dtallystick.folder=" + folder.resolve("data"), "-Dtallystick.durability=memory"));
         flags.addAll(List.of(settings));
         return TestJvm.of(flags, NodeMain.class)
                 .redirectError(folder.resolve("stderr").toFile())

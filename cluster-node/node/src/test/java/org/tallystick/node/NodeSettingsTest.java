@@ -30,7 +30,7 @@ class NodeSettingsTest {
         assertEquals(Path.of("/data"), config.folder());
         assertTrue(config.isSharedMemoryAlone());
         assertEquals(Durability.DISK, config.durability());
-        assertEquals(Threading.LOCAL, config.threading());
+        assertEquals(Threading.AUTO, config.threading());
         assertEquals(Duration.ofSeconds(1), config.heartbeatTimeout());
         assertEquals(
                 Duration.ofMillis(300), read("folder=/data\ndurability=memory").heartbeatTimeout());
@@ -140,7 +140,7 @@ class NodeSettingsTest {
                 "members=localhost:0; expected host:port",
                 "members=localhost:65532; expected host:port",
                 "durability=Disk; expected disk, memory",
-                "threading=fast; expected local, quiet, dedicated",
+                "threading=fast; expected auto, local, quiet, dedicated",
                 "openNetwork=yes; expected true or false",
                 "heartbeatTimeout=99ms; expected duration, 100ms to 60s",
                 "heartbeatTimeout=300; expected duration",

@@ -40,7 +40,7 @@ class ResponseChannelTest {
                 .member(0, members)
                 .build();
         try (RunningNode node = new RunningNode(config).start();
-                ClientDriver driver = ClientDriver.launch(Threading.QUIET);
+                ClientDriver driver = ClientDriver.launch(Threading.AUTO);
                 Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.folder()));
                 Publication ingress = aeron.addExclusivePublication(
                         "aeron:udp?endpoint=" + members.get(0).ingress(),

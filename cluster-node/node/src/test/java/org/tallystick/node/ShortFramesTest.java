@@ -38,7 +38,7 @@ class ShortFramesTest {
                 .member(0, members)
                 .build();
         try (RunningNode node = new RunningNode(config).start();
-                ClientDriver driver = ClientDriver.launch(Threading.QUIET);
+                ClientDriver driver = ClientDriver.launch(Threading.AUTO);
                 AeronCluster client = AeronCluster.connect(new AeronCluster.Context()
                         .aeronDirectoryName(driver.folder())
                         .ingressChannel("aeron:udp")

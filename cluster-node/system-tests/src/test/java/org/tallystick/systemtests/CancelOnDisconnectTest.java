@@ -35,7 +35,7 @@ class CancelOnDisconnectTest {
         cluster = clusters.start(3, how -> how.setting("connectionTimeout", "2s"));
         operator = cluster.client();
         main = operator.openMarket();
-        driver = ClientDriver.launch(Threading.QUIET);
+        driver = ClientDriver.launch(Threading.AUTO);
     }
 
     @AfterEach

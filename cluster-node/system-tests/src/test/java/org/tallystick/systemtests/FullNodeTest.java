@@ -116,7 +116,7 @@ class FullNodeTest {
         assertTrue(reason.contains("shared memory") && reason.contains("'ALICE' has " + alice.size()), reason);
 
         cluster.client("BOB").attach("main");
-        try (ClientDriver driver = ClientDriver.launch(Threading.QUIET)) {
+        try (ClientDriver driver = ClientDriver.launch(Threading.AUTO)) {
             // These have the long term buffers of older releases.
             String told = assertThrows(
                             ClusterException.class,
@@ -172,7 +172,7 @@ class FullNodeTest {
     }
 
     private void besideUnfinishedHandshakes(Runnable check) throws IOException {
-        try (ClientDriver driver = ClientDriver.launch(Threading.QUIET);
+        try (ClientDriver driver = ClientDriver.launch(Threading.AUTO);
                 Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.folder()));
                 DatagramSocket deaf = new DatagramSocket(0, InetAddress.getByName("127.0.0.1"))) {
             Publication ingress = aeron.addExclusivePublication(
@@ -204,7 +204,7 @@ class FullNodeTest {
     void shouldFreeTheReportsThatAClosedConnectionDoesNotRead() {
         start(1, "5s");
         File publications = memory().resolve("publications").toFile();
-        try (ClientDriver driver = ClientDriver.launch(Threading.QUIET);
+        try (ClientDriver driver = ClientDriver.launch(Threading.AUTO);
                 PlainConnection deaf = new PlainConnection(
                         driver.folder(), cluster.members(), NodeCredentials.of(TestClient.OPERATOR, null))) {
             int before = publications.list().length;
@@ -229,7 +229,7 @@ class FullNodeTest {
         assertTrue(fill("ALICE", alice).contains("'ALICE' has "));
         cluster.client("BOB").attach("main");
 
-        try (ClientDriver driver = ClientDriver.launch(Threading.QUIET);
+        try (ClientDriver driver = ClientDriver.launch(Threading.AUTO);
                 Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.folder()));
                 AeronArchive archive = archive(aeron, cluster.members().get(cluster.awaitLeader()))) {
             Subscription replays = aeron.addSubscription(ANY_PORT, 1);

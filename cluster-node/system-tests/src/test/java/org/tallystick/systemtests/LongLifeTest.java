@@ -95,7 +95,7 @@ class LongLifeTest {
     }
 
     private void tradeAndDie() {
-        try (ClientDriver driver = ClientDriver.launch(Threading.QUIET)) {
+        try (ClientDriver driver = ClientDriver.launch(Threading.AUTO)) {
             TestClient mortal = cluster.client(driver, TestClient.OPERATOR);
             SessionConfig config = new SessionConfig(
                     TestClient.OPERATOR,

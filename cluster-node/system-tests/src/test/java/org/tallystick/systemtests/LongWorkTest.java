@@ -37,7 +37,6 @@ import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.node.Durability;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.RunningFile;
-import org.tallystick.node.Threading;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.CountersFile;
 import org.tallystick.node.counters.NodeCounter;
@@ -241,7 +240,6 @@ class LongWorkTest implements ConnectionListener, SessionListener {
                 LocalCluster.start(LocalClusterConfig.builder(clusters.folder().resolve("c3"))
                         .nodes(3)
                         .durability(Durability.MEMORY)
-                        .threading(Threading.QUIET)
                         .setting("heartbeatTimeout", heartbeatTimeout.toMillis() + "ms")
                         .build());
         leader = cluster.awaitLeader(Polling.TIMEOUT);

@@ -38,7 +38,6 @@ import org.tallystick.engine.Genesis;
 import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.node.Durability;
 import org.tallystick.node.RunningFile;
-import org.tallystick.node.Threading;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.CountersFile;
 import org.tallystick.node.counters.NodeCounter;
@@ -161,7 +160,6 @@ class MemoryTest implements ConnectionListener, SessionListener {
         return LocalClusterConfig.builder(clusters.folder().resolve("c1"))
                 .nodes(1)
                 .durability(Durability.MEMORY)
-                .threading(Threading.QUIET)
                 .heap(heap)
                 .setting("metrics", "127.0.0.1:0")
                 .setting("diskWarning", "0")

@@ -44,7 +44,6 @@ import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.gateway.feed.FeedConfig;
 import org.tallystick.gateway.feed.FeedServer;
 import org.tallystick.node.Member;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.Polling;
@@ -118,10 +117,8 @@ final class ReleasedClientsTest {
         int orders = Integer.getInteger("tallystick.burst", 5_000);
         String classPath = ReleasedProgram.classPath(release);
         cluster = clusters.start(1);
-        exchange = open(RemoteExchange.at(cluster.members())
-                .threading(Threading.QUIET)
-                .timeout(Polling.TIMEOUT)
-                .open());
+        exchange = open(
+                RemoteExchange.at(cluster.members()).timeout(Polling.TIMEOUT).open());
         try (MarketSetup market = MarketSetup.on(
                 exchange, GenesisParameters.of(7, ClockMode.LOG, OPERATOR).rulesVersion(rulesVersion))) {
             market.instrument("ABC").participant("FIRM1").participant("FIRM2");
@@ -189,7 +186,6 @@ final class ReleasedClientsTest {
         exchange = open(RemoteExchange.at(cluster.members())
                 .key(ClientKey.read(cluster.folder().resolve(LocalCluster.DEVELOPMENT_KEY)))
                 .feeds(List.of(feedAddress))
-                .threading(Threading.QUIET)
                 .timeout(Polling.TIMEOUT)
                 .open());
         defineMarket();

@@ -70,7 +70,7 @@ final class SendersTest {
     @RegisterExtension
     final TestClusters clusters = new TestClusters();
 
-    private final ClientDriver driver = ClientDriver.launch(Threading.QUIET);
+    private final ClientDriver driver = ClientDriver.launch(Threading.AUTO);
     private final List<AutoCloseable> opened = new ArrayList<>(List.of(driver));
     private final SigningKey key = SigningKey.generate();
 
@@ -293,8 +293,7 @@ final class SendersTest {
         NodeConfig.Builder config = NodeConfig.builder(clusters.folder())
                 .durability(Durability.MEMORY)
                 .connectionTimeout(Polling.TIMEOUT)
-                .access(new AccessConfig(true, List.of(key.publicKey()), SigningKey.generate()))
-                .threading(Threading.QUIET, List.of());
+                .access(new AccessConfig(true, List.of(key.publicKey()), SigningKey.generate()));
         if (how == Alone.THREADS) {
             config.threading(Threading.DEDICATED, List.of(0, 0, 0, 1, 1));
         }

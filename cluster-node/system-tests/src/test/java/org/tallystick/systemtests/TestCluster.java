@@ -64,7 +64,6 @@ final class TestCluster implements AutoCloseable {
     static LocalClusterConfig.Builder config(Path folder, int nodes) {
         return LocalClusterConfig.builder(folder)
                 .nodes(nodes)
-                .threading(Threading.QUIET)
                 .setting(NodeSettings.Key.HEARTBEAT_TIMEOUT.text, HEARTBEAT_TIMEOUT.toMillis() + "ms")
                 .setting(NodeSettings.Key.LOG_TERM_LENGTH.text, "4m")
                 .setting(NodeSettings.Key.TERM_LENGTH.text, "256k")
@@ -229,7 +228,7 @@ final class TestCluster implements AutoCloseable {
     /** Another participant. */
     TestClient client(String principal) {
         if (driver == null) {
-            driver = ClientDriver.launch(Threading.QUIET);
+            driver = ClientDriver.launch(Threading.AUTO);
         }
         return client(driver, principal);
     }

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -48,7 +46,6 @@ class TortureTest {
         try (ClusterTorture torture =
                 new ClusterTorture(terms, clusters.folder().resolve("torture"), new Recorder(faults))) {
             assertTrue(torture.prepare());
-            letNodesSleep(clusters.folder().resolve("torture"));
 
             ClusterTorture.Outcome outcome = torture.run();
 
@@ -57,14 +54,6 @@ class TortureTest {
         }
         assertEquals(kills, faults.size());
         faults.forEach(fault -> assertEquals(List.of(), fault.doubts()));
-    }
-
-    /** Three nodes that never sleep leave no core to the client where there are two. */
-    private static void letNodesSleep(Path torture) throws IOException {
-        Path settings = torture.resolve("cluster").resolve("cluster.properties");
-        String before = Files.readString(settings);
-        assertTrue(before.contains("threading=local"), before);
-        Files.writeString(settings, before.replace("threading=local", "threading=quiet"));
     }
 
     private record Recorder(List<FaultResult> faults) implements ClusterTorture.Listener {

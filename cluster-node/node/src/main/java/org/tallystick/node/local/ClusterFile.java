@@ -24,13 +24,14 @@ import org.tallystick.node.Durability;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.PropertyKeys;
+import org.tallystick.node.StoredThreading;
 import org.tallystick.node.Threading;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.storage.WholeFile;
 
 /**
- * What the folder of a cluster says about it, in {@code cluster.properties}. Program, hosts, ports, durability and
- * threading are those of the first start; heap, flags and further settings may change, and hold for nodes that are started from then on.
+ * What the folder of a cluster says about it, in {@code cluster.properties}. Program, hosts, ports and durability
+ * are those of the first start; threading, heap, flags and further settings may change, and hold for nodes that are started from then on.
  */
 record ClusterFile(
         String program,
@@ -106,14 +107,13 @@ record ClusterFile(
                             + " --dir " + config.folder() + "'");
         }
         checkFixed("durability", durability, config.durability());
-        checkFixed("threading", threading, config.threading());
         checkFixed("hosts", hosts, config.hosts());
         return new ClusterFile(
                 program,
                 nodes,
                 basePort,
                 durability,
-                threading,
+                orElse(config.threading(), threading),
                 orElse(config.heap(), heap),
                 orElse(config.jvmFlags(), jvmFlags),
                 merged(settings, config.settings()),
@@ -177,6 +177,7 @@ record ClusterFile(
         node.setProperty(NodeSettings.Key.MEMBERS.text, String.join(",", members));
         node.setProperty(NodeSettings.Key.DURABILITY.text, text(durability));
         node.setProperty(NodeSettings.Key.THREADING.text, text(threading));
+        StoredThreading.omitDefault(node);
         settings.forEach(node::setProperty);
         // All nodes share the settings, and each needs a port of its own.
         Matcher offset = PORT_OFFSET.matcher(node.getProperty(NodeSettings.Key.METRICS.text, ""));
@@ -211,6 +212,7 @@ record ClusterFile(
         Properties from = new Properties();
         try (InputStream in = Files.newInputStream(file)) {
             from.load(in);
+            StoredThreading.decode(from);
             Map<String, String> settings = new TreeMap<>();
             for (String name : from.stringPropertyNames()) {
                 if (name.startsWith(SETTING_PREFIX)) {
@@ -241,7 +243,15 @@ record ClusterFile(
     }
 
     static List<String> warnings(Path folder) {
-        List<String> keys = List.of("program", "nodes", "basePort", "durability", "threading", "heap", "jvmFlags");
+        List<String> keys = List.of(
+                "program",
+                "nodes",
+                "basePort",
+                "durability",
+                "threading",
+                StoredThreading.AUTO_KEY,
+                "heap",
+                "jvmFlags");
         return PropertyKeys.warnings(
                 folder.resolve(NAME),
                 key -> keys.contains(key)
@@ -278,6 +288,7 @@ record ClusterFile(
         to.setProperty("basePort", Integer.toString(basePort));
         to.setProperty("durability", text(durability));
         to.setProperty("threading", text(threading));
+        StoredThreading.encode(to);
         to.setProperty("heap", heap);
         to.setProperty("jvmFlags", String.join(" ", jvmFlags));
         settings.forEach((key, value) -> to.setProperty(SETTING_PREFIX + key, value));

@@ -19,7 +19,7 @@ import org.tallystick.node.Threading;
  *                   out; fixed with the first start
  * @param nodes      1, 3 or 5, null to leave out; fixed with the first start
  * @param durability what an acknowledged command survives, null to leave out; fixed with the first start
- * @param threading  how each node uses the cores, null to leave out; fixed with the first start
+ * @param threading  how each node uses the cores, null to leave out
  * @param heap       greatest heap of a node as {@code -Xmx} takes it, null to leave out
  * @param jvmFlags   more flags for the JVM of a node, after those that it always gets; null to leave out
  * @param settings   further settings of the nodes, by their keys; an empty value takes one back
@@ -47,7 +47,7 @@ public record LocalClusterConfig(
     public static final Durability DEFAULT_DURABILITY = Durability.DISK;
 
     /** Threading of such a cluster. */
-    public static final Threading DEFAULT_THREADING = Threading.LOCAL;
+    public static final Threading DEFAULT_THREADING = Threading.AUTO;
 
     /** Greatest heap of a node of such a cluster. It holds all that the default bounds of a genesis allow. */
     public static final String NEW_CLUSTER_HEAP = "4g";

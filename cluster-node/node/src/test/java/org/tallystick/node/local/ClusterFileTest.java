@@ -2,6 +2,7 @@ package org.tallystick.node.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -34,7 +36,31 @@ final class ClusterFileTest {
 
         assertEquals(3, file.nodes());
         assertEquals(Durability.DISK, file.durability());
-        assertEquals(Threading.LOCAL, file.threading());
+        assertEquals(Threading.AUTO, file.threading());
+    }
+
+    @Test
+    void shouldStoreAutoInWordsThatEarlierReleasesKnow() throws IOException {
+        ClusterFile.first(config().build()).write(folder);
+        ClusterFile file = ClusterFile.read(folder);
+
+        assertEquals(Threading.AUTO, file.threading());
+        assertTrue(Files.readAllLines(folder.resolve("cluster.properties")).contains("threading=quiet"));
+        assertNull(file.node(0, folder).getProperty("threading"));
+        assertEquals(List.of(), ClusterFile.warnings(folder));
+    }
+
+    @Test
+    void shouldKeepAThreadingUntilAStartNamesAnother() {
+        ClusterFile.first(config().build()).write(folder);
+        for (Threading each : Threading.values()) {
+            ClusterFile.read(folder).with(config().threading(each).build()).write(folder);
+
+            ClusterFile file = ClusterFile.read(folder).with(config().build());
+            assertEquals(each, file.threading());
+            assertEquals(
+                    each.name().toLowerCase(Locale.ROOT), file.node(0, folder).getProperty("threading", "auto"));
+        }
     }
 
     @Test
