@@ -48,9 +48,14 @@ final class RigCommands {
         @Mixin
         private AgainstOption against = new AgainstOption();
 
+        @Option(
+                names = "--no-floor",
+                description = "Leave out the floor: bare processes that only replicate, write and sync.")
+        private boolean isWithoutFloor;
+
         @Override
         Benchmark benchmark() {
-            return new RttBenchmark(against.addTo(options.terms(Topology.values())));
+            return new RttBenchmark(against.addTo(options.terms(Topology.values())), !isWithoutFloor);
         }
     }
 
@@ -190,14 +195,14 @@ final class RigCommands {
             name = "idle",
             description = {
                 "Measures the CPU time of idle nodes.",
-                "Starts a cluster, with the profile 'quiet' unless another is given, connects a client that sends",
+                "Starts a cluster, with the profile 'auto' unless another is given, connects a client that sends",
                 "nothing, and reads how much of a core each node takes. An echo service beside it is measured",
                 "likewise. --rate and --mix have no effect."
             },
             footer = "  tally bench idle --nodes 3 --out target/idle")
     static final class Idle extends BenchmarkCommand {
         @Mixin
-        private RigOptions options = new RigOptions(10_000, 3, 10, 0).profile(Threading.QUIET);
+        private RigOptions options = new RigOptions(10_000, 3, 10, 0);
 
         @Mixin
         private AgainstOption against = new AgainstOption();
@@ -242,8 +247,8 @@ final class RigCommands {
         @Option(
                 names = "--profile",
                 paramLabel = "NAME",
-                description = "How nodes use the cores, local, quiet or dedicated; default: ${DEFAULT-VALUE}.")
-        private Threading profile = Threading.LOCAL;
+                description = "How nodes use the cores: auto, local, quiet or dedicated; default: ${DEFAULT-VALUE}.")
+        private Threading profile = Threading.AUTO;
 
         @Option(
                 names = "--mix",
@@ -292,12 +297,6 @@ final class RigCommands {
             this.warmUp = warmUp;
         }
 
-        /** The same with another default for the profile. */
-        RigOptions profile(Threading threading) {
-            profile = threading;
-            return this;
-        }
-
         /** The terms, checked. */
         RigTerms terms(Topology... allowed) {
             return terms(cluster.terms(allowed));
@@ -311,7 +310,7 @@ final class RigCommands {
                     sessions >= 1 && sessions <= MAX_SESSIONS,
                     "--sessions must be 1 to " + MAX_SESSIONS + " but was " + sessions);
             check(
-                    of.topology().isProcesses() || profile == Threading.LOCAL,
+                    of.topology().isProcesses() || profile == Threading.AUTO || profile == Threading.LOCAL,
                     "--profile is for nodes that are processes: an embedded one is driven by the client's thread");
             return new RigTerms(
                     of.topology(),

@@ -20,6 +20,7 @@ import org.tallystick.node.Durability;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.perf.echo.EchoNode;
 import org.tallystick.perf.echo.EchoSizes;
+import org.tallystick.perf.floor.Floor;
 import org.tallystick.perf.mix.MixSizes;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
@@ -37,6 +38,7 @@ final class Contest implements AutoCloseable {
     /** An exchange that forces everything to the disk, beside one that does not. */
     static final String EXCHANGE_ON_DISK = BenchRun.EXCHANGE + "-disk";
 
+    static final String FLOOR = "floor";
     static final String ECHO = "echo";
     static final String RECORDER = "echo+record";
     static final String BUNDLING_ECHO = "echo+bundles";
@@ -53,6 +55,9 @@ final class Contest implements AutoCloseable {
     private static final int RUN_IN_SECONDS_A_ROUND = 4;
 
     private static final int MOST_RUN_IN_SECONDS = 30;
+
+    /** A trial of a batch interval lasts this part of all rounds, and a second at most. */
+    private static final int FLOOR_TRIALS_A_RUN = 12;
 
     private static final long CALM_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -135,6 +140,20 @@ final class Contest implements AutoCloseable {
                 true,
                 new EchoSizes.Bundles(
                         sizes.bundleCount(), sizes.bundleBytes(), sizes.bundleReportBytes(), sizes.bundleEventBytes()));
+    }
+
+    /** Adds the floor, and finds its batch interval while the others rest. */
+    Floor addFloor() throws IOException {
+        listener.onProgress("trying the floor's batch intervals", "turns", 0, 0);
+        Floor floor = new Floor(folder, terms.topology().nodes(), terms.durability() == Durability.DISK);
+        add(Entrant.of(FLOOR, new FloorDeployment(floor), access -> floor.client()));
+        Duration length = Collections.min(List.of(
+                Duration.ofSeconds(1),
+                terms.steady().multipliedBy(terms.rounds()).dividedBy(FLOOR_TRIALS_A_RUN)));
+        notes.remark(
+                "%s: bare processes without Aeron; p99 by batch interval in its trials, in microseconds: %s",
+                FLOOR, floor.tune(terms.round().lasting(length.dividedBy(4), length)));
+        return floor;
     }
 
     /** Clusters that are added from now on take snapshots as nodes do by default. */
@@ -246,13 +265,16 @@ final class Contest implements AutoCloseable {
         Round slice = entrant.fit(terms.round()).lasting(Duration.ZERO, RUN_IN_SLICE);
         long beganNs = System.nanoTime();
         boolean areResting = false;
-        if (isLoadGreat || isNewLeader) {
+        Floor floor = entrant.deployment instanceof FloorDeployment bare ? bare.floor() : null;
+        if (floor != null) {
+            areResting = compilers.warmUp(() -> floor.warmUp(slice), limit);
+        } else if (isLoadGreat || isNewLeader) {
             areResting = compilers.warmUp(
                     () -> IntStream.of(RUN_IN_WINDOWS)
                             .forEach(window -> ClosedLoop.run(entrant.peer(), entrant.idle(), slice.rate(0), window)),
                     limit);
         }
-        if (!isLoadGreat) {
+        if (floor == null && !isLoadGreat) {
             areResting = compilers.warmUp(
                     () -> OpenLoop.run(entrant.peer(), entrant.idle(), slice.lasting(RUN_IN_SLICE, RUN_IN_SLICE)),
                     limit.minusNanos(System.nanoTime() - beganNs));

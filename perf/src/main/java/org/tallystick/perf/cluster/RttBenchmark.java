@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.agrona.CloseHelper;
+import org.tallystick.perf.floor.Floor;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
@@ -14,8 +15,8 @@ import org.tallystick.perf.rig.NodeAllocation;
 import org.tallystick.perf.rig.OpenLoop;
 import org.tallystick.perf.rig.Round;
 
-/** Round trips at a steady rate, from when each message was due, beside those of the echo. */
-public record RttBenchmark(RigTerms terms) implements Benchmark {
+/** Round trips at a steady rate, from when each message was due, beside those of the echo and, unless embedded, the floor. */
+public record RttBenchmark(RigTerms terms, boolean hasFloor) implements Benchmark {
     static final List<String> PERCENTILES = List.of("50", "99", "99.9");
     private static final long GREAT_RATE = 50_000;
 
@@ -27,8 +28,15 @@ public record RttBenchmark(RigTerms terms) implements Benchmark {
                 contest.expectGreatLoad();
             }
             contest.addAll();
-            contest.turns((entrant, round) ->
-                    contest.measureLegs(entrant, round, peer -> OpenLoop.run(peer, entrant.idle(), terms.round())));
+            Floor floor = hasFloor && terms.topology().isProcesses() ? contest.addFloor() : null;
+            contest.turns((entrant, round) -> {
+                if (Contest.FLOOR.equals(entrant.name)) {
+                    notes.figure(Contest.FLOOR + ": batch interval", "ns").add(floor.batchIntervalNs());
+                    contest.measure(entrant, entrant.name, round, peer -> floor.measure(peer, terms.round()));
+                } else {
+                    contest.measureLegs(entrant, round, peer -> OpenLoop.run(peer, entrant.idle(), terms.round()));
+                }
+            });
             for (Entrant other : contest.entrants()) {
                 if (!other.name.equals(BenchRun.EXCHANGE)) {
                     PERCENTILES.forEach(each -> notes.percentileRatio(BenchRun.EXCHANGE, other.name, each));
@@ -48,7 +56,7 @@ public record RttBenchmark(RigTerms terms) implements Benchmark {
     /** Where it cannot be found out, what was measured before still counts. */
     private void noteAllocation(Contest contest, BenchNotes notes, Listener listener) {
         for (Entrant entrant : contest.entrants()) {
-            if (Contest.BASELINE.equals(entrant.name)) {
+            if (Contest.BASELINE.equals(entrant.name) || Contest.FLOOR.equals(entrant.name)) {
                 continue;
             }
             listener.onProgress("looking at allocation", "turns", 0, 0);

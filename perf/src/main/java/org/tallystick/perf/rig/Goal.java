@@ -16,6 +16,11 @@ public record Goal(
         double target) {
     /** A figure is judged by the first goal that is about it. */
     public static final List<Goal> ALL = List.of(
+            new Goal("rtt", "3", "disk", 2_000, "p50 of tallystick to floor", "ratio", true, 1.25),
+            new Goal("rtt", "3", "disk", 2_000, "p99 of tallystick to floor", "ratio", true, 2.5),
+            new Goal("rtt", "3", "memory", 2_000, "p50 of tallystick to floor", "ratio", true, 2),
+            new Goal("rtt", "3", "memory", 2_000, "p99 of tallystick to floor", "ratio", true, 5),
+            new Goal("rtt", "3", "disk", 20_000, "p99 of tallystick to floor", "ratio", true, 4),
             new Goal("rtt", "3", "memory", 10_000, "p50 of tallystick to echo", "ratio", true, 1.15),
             new Goal("rtt", "3", "memory", 10_000, "p99 of tallystick to echo", "ratio", true, 1.25),
             new Goal("rtt", "embedded", "memory", 10_000, "p50 of tallystick to echo", "ratio", true, 1.5),

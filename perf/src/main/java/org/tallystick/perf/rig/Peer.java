@@ -34,6 +34,11 @@ public interface Peer extends AutoCloseable {
         /** A message was answered that the leader logged at {@code loggedNs}, since the epoch. */
         void onAnswer(long number, long loggedNs);
 
+        /** A message was answered earlier, at this {@link System#nanoTime}, as another thread has noted. */
+        default void onAnswerAt(long number, long arrivedNs) {
+            onAnswer(number, NOT_KNOWN);
+        }
+
         /** A message was refused that should not have been; it is answered, too. */
         void onRefused(long number);
     }

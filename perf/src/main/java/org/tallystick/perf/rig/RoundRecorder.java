@@ -107,6 +107,15 @@ final class RoundRecorder implements Peer.Answers {
 
     @Override
     public void onAnswer(long number, long loggedNs) {
+        onAnswer(number, loggedNs, NOT_KNOWN);
+    }
+
+    @Override
+    public void onAnswerAt(long number, long arrivedNs) {
+        onAnswer(number, NOT_KNOWN, arrivedNs);
+    }
+
+    private void onAnswer(long number, long loggedNs, long arrivedNs) {
         if (number < 0 || number >= sent || sent - number > (long) seen.length * Long.SIZE || isSeen(number)) {
             repeated++;
             return;
@@ -122,7 +131,7 @@ final class RoundRecorder implements Peer.Answers {
             steadyAnswered++;
             // At full load, timing each message of a bundle would cost more than an echo of it.
             if (batchCount == 0 || dueNs != batchDueNs || loggedNs != batchLoggedNs || loggedNs == NOT_KNOWN) {
-                long nowNs = System.nanoTime();
+                long nowNs = arrivedNs == NOT_KNOWN ? System.nanoTime() : arrivedNs;
                 recordBatch();
                 lastSteadyAnswerNs = nowNs;
                 batchDueNs = dueNs;

@@ -17,7 +17,7 @@ final class RigBenchmarksTest extends TinyRuns {
     @ParameterizedTest
     @ValueSource(strings = {"trades", "equity"})
     void shouldHoldAnEmbeddedExchangeAgainstTheEcho(String mix) throws Exception {
-        BenchRun run = run("rtt", new RttBenchmark(terms(Topology.EMBEDDED, mix, 1, true, false)));
+        BenchRun run = run("rtt", new RttBenchmark(terms(Topology.EMBEDDED, mix, 1, true, false), true));
 
         assertEquals(List.of("echo", "tallystick"), names(run));
         assertNothingLost(run);

@@ -14,10 +14,11 @@ import org.tallystick.perf.rig.BenchRun;
 final class RigProcessesTest extends TinyRuns {
     @Test
     void shouldHoldClustersOfProcessesWhileOthersAreMeasured() throws Exception {
-        BenchRun run = run("rtt", new RttBenchmark(terms(Topology.ONE, "orders", 1, false, true)));
+        BenchRun run = run("rtt", new RttBenchmark(terms(Topology.ONE, "orders", 1, false, true), true));
 
-        assertEquals(List.of("echo+record", "tallystick"), names(run));
+        assertEquals(List.of("echo+record", "floor", "tallystick"), names(run));
         assertNothingLost(run);
+        assertNotNull(value(run, "floor: batch interval"));
         assertTrue(run.java().flags().contains("-XX:+UseSerialGC"), () -> "" + run.java());
         assertNotNull(value(run, "tallystick: allocated by the node"));
         assertNotNull(value(run, "echo+record: allocated by the node"));

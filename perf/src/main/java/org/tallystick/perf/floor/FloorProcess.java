@@ -1,0 +1,75 @@
+package org.tallystick.perf.floor;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Starts a {@link FloorNode}, which ends with this process at the latest. */
+final class FloorProcess implements AutoCloseable {
+    /** Linux schedules sessions as groups, and each node of an exchange has its own. */
+    private static final Path SETSID = Path.of("/usr/bin/setsid");
+
+    /** Nearly all time is spent in the kernel, so the optimizing compiler would only add its pauses to the tail. */
+    private static final List<String> JVM_FLAGS = List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-Xmx32m",
+            "-XX:-UsePerfData",
+            "-XX:+DisplayVMOutputToStderr",
+            "-Xlog:disable");
+
+    private final Process process;
+
+    FloorProcess(Path log, boolean isSynced, int followers) throws IOException {
+        List<String> command = new ArrayList<>();
+        if (Files.isExecutable(SETSID)) {
+            command.add(SETSID.toString());
+        }
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(JVM_FLAGS);
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), FloorNode.class.getName()));
+        command.addAll(List.of(log.toString(), Boolean.toString(isSynced), Integer.toString(followers)));
+        process = new ProcessBuilder(command).start();
+    }
+
+    long pid() {
+        return process.pid();
+    }
+
+    /** The port of its next link. */
+    int nextPort() throws IOException {
+        try {
+            return new DataInputStream(process.getInputStream()).readInt();
+        } catch (EOFException e) {
+            throw new IOException(failure(), e);
+        }
+    }
+
+    /** Connects that link. */
+    void connect(int port) throws IOException {
+        new DataOutputStream(process.getOutputStream()).writeInt(port);
+        process.getOutputStream().flush();
+    }
+
+    void awaitReady() throws IOException {
+        if (process.getInputStream().read() < 0) {
+            throw new IOException(failure());
+        }
+    }
+
+    private String failure() throws IOException {
+        return "a process of the floor did not start: "
+                + new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}
