@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.EventReader;
@@ -21,6 +22,7 @@ import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamListener;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.FrameReader;
+import org.tallystick.codecs.internal.BackgroundIdle;
 import org.tallystick.codecs.internal.ClockResetRules;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.node.ClientDriver;
@@ -169,13 +171,16 @@ public final class EventTail {
                     .key(archives.get(0).key())
                     .responsesTo(ArchiveAddress.replyChannel(archives))
                     .topics(EventDump.topics(filter))
+                    .idle(driver.idleStrategy())
                     .startAt(first);
+            IdleStrategy idle = new BackgroundIdle(config.idle());
             try (EventStreamReader reader = new EventStreamReader(config, rows, listener)) {
                 while (!isOver()) {
-                    if (reader.poll() == 0) {
+                    int work = reader.poll();
+                    if (work == 0) {
                         flush();
-                        LockSupport.parkNanos(PAUSE_NS / 10);
                     }
+                    idle.idle(work);
                 }
             } catch (ContradictingNodesException e) {
                 throw new StorageException(e.getMessage() + BEGIN_AGAIN);

@@ -3,7 +3,6 @@ package org.tallystick.archive.export;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.archive.feed.ExportFeed;
 import org.tallystick.archive.source.ArchiveAddress;
@@ -21,6 +20,7 @@ import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.internal.EventRecord;
 import org.tallystick.client.internal.NodeEvents;
 import org.tallystick.client.internal.WholeRecord;
+import org.tallystick.codecs.internal.BackgroundIdle;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Threading;
@@ -35,7 +35,7 @@ final class LiveEvents implements EventStreamListener {
     private final JobProgress progress;
     private final EventRecord backup;
     private final List<ArchiveAddress> addresses;
-    private final IdleStrategy idle = new BackoffIdleStrategy(100, 100, 1_000, TimeUnit.MILLISECONDS.toNanos(1));
+    private IdleStrategy idle;
     private String node = "the nodes";
     private String lost = "";
 
@@ -49,7 +49,9 @@ final class LiveEvents implements EventStreamListener {
     /** Reads until the feed is over or the export is stopped; {@code onCaughtUp} runs whenever nothing is left to read. */
     void read(ExportFeed feed, BooleanSupplier isStopped, Runnable onCaughtUp) {
         try (ClientDriver driver = ClientDriver.launch(Threading.AUTO)) {
+            idle = new BackgroundIdle(driver.idleStrategy());
             EventStreamConfig config = EventStreamConfig.of(driver.folder(), archives)
+                    .idle(driver.idleStrategy())
                     .responsesTo(ArchiveAddress.replyChannel(addresses))
                     .key(addresses.get(0).key());
             ExportCheckpoint begin = feed.begin();

@@ -36,7 +36,8 @@ public final class Sealer {
     private static final long NO_BLOCK_NS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long PROGRESS_NS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long SHORTEST_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(500);
+    private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final SealWriter writer;
     private final Duration patience;
@@ -180,7 +181,7 @@ public final class Sealer {
 
     /** Returns false if the sources must be read again, from a fork. */
     private boolean sealUntilFork(List<SealSource> sources, boolean isFollowing) {
-        IdleStrategy idle = new BackoffIdleStrategy(0, 0, 10_000, LONGEST_PAUSE_NS);
+        IdleStrategy idle = new BackoffIdleStrategy(0, 0, SHORTEST_PAUSE_NS, LONGEST_PAUSE_NS);
         try (Majority majority = new Majority(sources, progress)) {
             long heardNs = System.nanoTime();
             long searchNs = heardNs;

@@ -17,11 +17,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.BackoffIdleStrategy;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.transport.ClientCredentials;
+import org.tallystick.codecs.internal.BackgroundIdle;
 import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.codecs.snapshot.SnapshotFooterDecoder;
 import org.tallystick.node.ClientDriver;
@@ -40,7 +39,7 @@ import org.tallystick.node.storage.StorageException;
  */
 public final class NodeArchive implements NodeSource {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long NO_SNAPSHOT = -1;
 
     final String replyChannel;
@@ -95,7 +94,8 @@ public final class NodeArchive implements NodeSource {
         aeron = Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(driver.folder())
                 .clientName("tallystick-archive")
-                .idleStrategy(new SleepingMillisIdleStrategy(1))
+                .idleStrategy(new BackgroundIdle(driver.idleStrategy()))
+                .awaitingIdleStrategy(driver.idleStrategy())
                 .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
                 .errorHandler(this::onError));
         try {
@@ -107,7 +107,7 @@ public final class NodeArchive implements NodeSource {
                     .credentialsSupplier(credentials)
                     .controlResponseChannel(replyChannel)
                     .messageTimeoutNs(TIMEOUT_NS)
-                    .idleStrategy(new BackoffIdleStrategy(100, 10, 1_000, 1_000_000)));
+                    .idleStrategy(driver.idleStrategy()));
         } catch (AeronException e) {
             AccessRefusedException refusal = ClientCredentials.refusalOfReader(e, address.key());
             if (refusal != null) {

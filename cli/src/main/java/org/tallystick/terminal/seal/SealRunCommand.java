@@ -130,6 +130,7 @@ final class SealRunCommand extends TallyCommand {
                             driver.folder(),
                             archives.stream().map(ArchiveAddress::channel).toList())
                     .key(archives.get(0).key())
+                    .idle(driver.idleStrategy())
                     .responsesTo(replies);
             return seal(terms, SealSource.ofNodes(() -> config), purged);
         }

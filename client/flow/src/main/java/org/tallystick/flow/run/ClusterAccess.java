@@ -9,7 +9,6 @@ import org.tallystick.client.ExchangeConnection;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Member;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 
 /** A cluster of nodes in processes of their own, reached over UDP. */
@@ -30,7 +29,7 @@ public final class ClusterAccess extends ExchangeAccess {
     }
 
     public ClusterAccess(RemoteExchange.Builder way, Durability durability) {
-        this(way.threading(Threading.LOCAL).timeout(TIMEOUT).open(), durability);
+        this(way.timeout(TIMEOUT).open(), durability);
     }
 
     private ClusterAccess(RemoteExchange exchange, Durability durability) {
@@ -38,12 +37,9 @@ public final class ClusterAccess extends ExchangeAccess {
         this.exchange = exchange;
     }
 
-    /**
-     * Prepares to reach a cluster for hours, at the cost of milliseconds: driver and clients sleep when they have
-     * nothing to do.
-     */
+    /** The same as {@link #ClusterAccess(LocalCluster)}. */
     public static ClusterAccess quiet(LocalCluster cluster) {
-        return new ClusterAccess(RemoteExchange.at(cluster).timeout(TIMEOUT).open(), cluster.durability());
+        return new ClusterAccess(cluster);
     }
 
     /** Folder of the shared memory that connections and readers use here. */

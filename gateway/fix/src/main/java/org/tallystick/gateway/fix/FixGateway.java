@@ -10,7 +10,6 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
@@ -23,6 +22,7 @@ import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.ListEndDecoder;
+import org.tallystick.codecs.internal.Doorbell;
 import org.tallystick.codecs.internal.WakingIdle;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.common.GuardedLog;
@@ -48,6 +48,7 @@ public final class FixGateway implements AutoCloseable {
     private static final long LEAST_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
     private static final long MOST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long EMPTY_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long STOP_NS = TimeUnit.SECONDS.toNanos(6);
     private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long STALL_NS = TimeUnit.MINUTES.toNanos(1);
@@ -57,6 +58,7 @@ public final class FixGateway implements AutoCloseable {
     private final Thread thread = new Thread(this::run, "fix-gateway");
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final Doorbell inputs = new Doorbell();
     private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
 
     private ExchangeConnection connection;
@@ -141,7 +143,7 @@ public final class FixGateway implements AutoCloseable {
                 lists,
                 market,
                 own(new ParticipantViews(exchange)),
-                own(new DropCopyReaders(exchange, () -> LockSupport.unpark(thread))),
+                own(new DropCopyReaders(exchange, inputs::ring)),
                 dictionary,
                 new TokenStore(config.tokenFolder(), lists.tokens),
                 new KeyLookup(lists.keys, List.of(), ""),
@@ -150,7 +152,7 @@ public final class FixGateway implements AutoCloseable {
                 System::currentTimeMillis,
                 config.schedules(),
                 new GuardedLog(config.log()));
-        acceptor = own(new FixAcceptor(config.address(), config.tls(), () -> LockSupport.unpark(thread)));
+        acceptor = own(new FixAcceptor(config.address(), config.tls(), inputs::ring));
         address = acceptor.address();
         sessions = own(new FixSessions(services, config.maxSessions()));
     }
@@ -184,6 +186,7 @@ public final class FixGateway implements AutoCloseable {
     @SuppressWarnings("PMD.AvoidCatchingGenericException")
     private void run() {
         RuntimeException failure = new IllegalStateException("the gateway's thread has ended with an error");
+        inputs.listen();
         try {
             while (isRunning) {
                 accept();
@@ -235,7 +238,9 @@ public final class FixGateway implements AutoCloseable {
         // Clients and the media driver wake the thread. Where a driver does not, it polls ever less often.
         boolean isBusy = sessions.isBusy() || lists.isBusy();
         long pauseNs = Math.max(LEAST_PAUSE_NS, (nowNs - workedNs) / (isBusy ? 64 : 8));
-        WakingIdle.awaitDriver(idle, sessions.isEmpty() ? EMPTY_PAUSE_NS : MOST_PAUSE_NS, pauseNs);
+        long timerNs = sessions.isEmpty() ? EMPTY_PAUSE_NS : MOST_PAUSE_NS;
+        long restNs = isBusy ? 0 : Math.min(REST_NS, (nowNs - workedNs) / 2);
+        WakingIdle.awaitDriver(idle, Math.max(timerNs, restNs), Math.min(timerNs, pauseNs));
     }
 
     /**
@@ -306,7 +311,7 @@ public final class FixGateway implements AutoCloseable {
 
     private void post(Runnable task) {
         inbox.add(task);
-        LockSupport.unpark(thread);
+        inputs.ring();
     }
 
     /** The tokens of the log, as far as it has read them. */
@@ -329,7 +334,7 @@ public final class FixGateway implements AutoCloseable {
     @Override
     public void close() {
         isRunning = false;
-        LockSupport.unpark(thread);
+        inputs.ring();
         ended.exceptionally(failure -> null).join();
     }
 }

@@ -45,6 +45,7 @@ public final class ExchangeLink extends CommandLink implements RequestAuthentica
     private static final long LEAST_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
     private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long CHECK_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long IDLE_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final String principal;
@@ -391,7 +392,7 @@ public final class ExchangeLink extends CommandLink implements RequestAuthentica
                 if (work() > 0) {
                     workedNs = System.nanoTime();
                 } else if (switches.isEmpty() && busy.isEmpty()) {
-                    LockSupport.parkNanos(IDLE_PAUSE_NS);
+                    rest(System.nanoTime() - workedNs);
                 } else {
                     long pollNs = Math.min(IDLE_PAUSE_NS, LEAST_PAUSE_NS + (System.nanoTime() - workedNs) / 8);
                     WakingIdle.awaitDriver(idle, Math.max(TIMER_NS, pollNs), pollNs);
@@ -406,6 +407,13 @@ public final class ExchangeLink extends CommandLink implements RequestAuthentica
             inbox.forEach(Runnable::run);
             busy.forEach(RequestClient::abandon);
             awaited.forEach(waiting -> waiting.completeExceptionally(PendingCommand.notSent()));
+        }
+    }
+
+    private void rest(long idleNs) {
+        // A wait within the last round may have used up the wake-up for a command.
+        if (inbox.isEmpty()) {
+            LockSupport.parkNanos(connection.isConnected() && idleNs > REST_NS ? REST_NS : IDLE_PAUSE_NS);
         }
     }
 

@@ -64,6 +64,7 @@ public final class HistoryStore implements AutoCloseable {
     private static final long FILL_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long MAX_SURPLUS_NS = TimeUnit.HOURS.toNanos(1);
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long IDLE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long MAX_DELAY_NS = TimeUnit.MINUTES.toNanos(5);
 
     private final Supplier<Path> folder;
@@ -309,6 +310,7 @@ public final class HistoryStore implements AutoCloseable {
                 return;
             }
             long flushedNs = System.nanoTime();
+            long parkNs = PARK_NS;
             while (!worker.isClosed()) {
                 if (damage != null) {
                     throw damage;
@@ -321,8 +323,9 @@ public final class HistoryStore implements AutoCloseable {
                         feed.flush();
                         flushedNs = System.nanoTime();
                     }
-                    LockSupport.parkNanos(isWanted ? PARK_NS / 10 : PARK_NS);
+                    LockSupport.parkNanos(wantedSeq.get() > storedSeq ? PARK_NS / 10 : parkNs);
                 }
+                parkNs = work > 0 ? PARK_NS : Math.min(IDLE_PARK_NS, 2 * parkNs);
             }
             feed.finish();
         } catch (ContradictingNodesException e) {

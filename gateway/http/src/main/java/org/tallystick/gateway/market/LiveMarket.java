@@ -15,7 +15,7 @@ import org.tallystick.gateway.common.Worker;
 public final class LiveMarket implements AutoCloseable {
     private static final long LEAST_POLL_NS = TimeUnit.MICROSECONDS.toNanos(100);
     private static final long MOST_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long LONGEST_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long LONGEST_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Worker worker;
 

@@ -24,6 +24,7 @@ import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.websocket.core.WebSocketComponents;
 import org.eclipse.jetty.websocket.core.server.Handshaker;
+import org.tallystick.codecs.internal.Doorbell;
 import org.tallystick.codecs.internal.Sleeper;
 import org.tallystick.gateway.common.GuardedLog;
 import org.tallystick.gateway.common.Worker;
@@ -51,6 +52,8 @@ public final class SocketHub implements AutoCloseable {
     private final SocketLimits limits;
     private final Consumer<String> log;
     private final Worker worker;
+    private final Doorbell requests = new Doorbell();
+    private final TickPace pace = new TickPace();
     private volatile CloseCode leave = CloseCode.STOPPING;
     /** What the markets of the last round had applied since the one before. */
     private long newEvents;
@@ -113,9 +116,10 @@ public final class SocketHub implements AutoCloseable {
 
     private boolean handshake(Call call, SocketOrders orders) throws IOException {
         Caller caller = call.caller();
-        SocketLink link = new SocketLink(limits, TimeDecimals.of(call.request()), orders, opened -> {
+        SocketLink link = new SocketLink(limits, TimeDecimals.of(call.request()), orders, requests, opened -> {
             admitted.incrementAndGet();
             arrivals.add(newSubscriber.apply(opened, caller));
+            worker.wake();
         });
         Object transport =
                 call.request().getConnectionMetaData().getConnection().getEndPoint();
@@ -140,7 +144,7 @@ public final class SocketHub implements AutoCloseable {
     }
 
     private void run() {
-        TickPace pace = new TickPace();
+        requests.listen();
         while (!worker.isClosed()) {
             long nowNs = System.nanoTime();
             int nextFirst = round(nowNs, review(nowNs));
@@ -151,11 +155,11 @@ public final class SocketHub implements AutoCloseable {
         takeLeave();
     }
 
-    /** An event of any market brings the next tick forward, as far as the gap allows. */
+    /** A request, or an event of any market, brings the next tick forward, as far as the gap allows. */
     private void awaitTick(long lastNs, long gapNs) {
-        long leastNs = subscribers.isEmpty() ? TickPace.TICK_NS : gapNs;
+        long leastNs = subscribers.isEmpty() ? TickPace.REST_NS : gapNs;
         if (leastNs < TickPace.TICK_NS) {
-            Sleeper.current().sleep(lastNs + TickPace.TICK_NS - System.nanoTime());
+            Sleeper.current().sleep(lastNs + pace.longestGapNs(lastNs) - System.nanoTime());
         }
         LockSupport.parkNanos(lastNs + leastNs - System.nanoTime());
     }
@@ -177,6 +181,9 @@ public final class SocketHub implements AutoCloseable {
             }));
             pendingBytes = tick.pendingBytes;
             newEvents += tick.seq - seqBefore;
+            if (tick.seq != seqBefore || tick.mayHaveMore()) {
+                pace.onActivity(nowNs);
+            }
         }
         subscribers.forEach(subscriber -> guard(subscriber, Subscriber::end));
         return served;

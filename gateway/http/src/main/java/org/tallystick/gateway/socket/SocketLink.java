@@ -18,6 +18,7 @@ import org.eclipse.jetty.websocket.core.CoreSession;
 import org.eclipse.jetty.websocket.core.Frame;
 import org.eclipse.jetty.websocket.core.FrameHandler;
 import org.eclipse.jetty.websocket.core.OpCode;
+import org.tallystick.codecs.internal.Doorbell;
 import org.tallystick.gateway.http.TimeDecimals;
 
 /** The frames of one socket. Jetty's threads bring requests; the hub's thread takes them, writes and closes. Only the answers to orders are written by the thread that has them. */
@@ -29,6 +30,7 @@ final class SocketLink implements FrameHandler {
     private final SocketLimits limits;
     private final Consumer<SocketLink> onOpen;
     private final SocketOrders orders;
+    private final Doorbell hub;
     /** Completes when the hello is written, which no answer may overtake. */
     private final CompletableFuture<Void> greeted = new CompletableFuture<>();
 
@@ -51,7 +53,13 @@ final class SocketLink implements FrameHandler {
     private boolean isClosing;
     private long closedNs;
 
-    SocketLink(SocketLimits limits, TimeDecimals timeDecimals, SocketOrders orders, Consumer<SocketLink> onOpen) {
+    SocketLink(
+            SocketLimits limits,
+            TimeDecimals timeDecimals,
+            SocketOrders orders,
+            Doorbell hub,
+            Consumer<SocketLink> onOpen) {
+        this.hub = hub;
         this.timeDecimals = timeDecimals;
         this.orders = orders;
         this.limits = limits;
@@ -64,6 +72,7 @@ final class SocketLink implements FrameHandler {
         session.setIdleTimeout(Duration.ZERO);
         callback.succeeded();
         onOpen.accept(this);
+        hub.ring();
         session.demand();
     }
 
@@ -154,6 +163,7 @@ final class SocketLink implements FrameHandler {
             fail(CloseCode.RATE_LIMITED);
         }
         requests.add(request);
+        hub.ring();
     }
 
     @Override
@@ -165,6 +175,7 @@ final class SocketLink implements FrameHandler {
     @Override
     public void onClosed(CloseStatus status, Callback callback) {
         isGone = true;
+        hub.ring();
         callback.succeeded();
     }
 
@@ -189,7 +200,10 @@ final class SocketLink implements FrameHandler {
 
     /** Has the next {@link #watch} close the socket, behind what was written. The first reason counts. */
     void fail(CloseCode code) {
-        fault = fault == null ? code : fault;
+        if (fault == null) {
+            fault = code;
+            hub.ring();
+        }
     }
 
     /** Pings and closes when that is due. The close frame gets the time of a silent client to reach it. */

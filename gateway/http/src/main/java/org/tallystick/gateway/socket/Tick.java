@@ -79,6 +79,11 @@ final class Tick {
         heartbeats.clear();
     }
 
+    /** Whether the next tick may have work that wakes nobody: behind a write, beyond the budget, or of a recorded day. */
+    boolean mayHaveMore() {
+        return pendingBytes > 0 || !hasTimeForExtras() || day != null;
+    }
+
     boolean hasTimeForExtras() {
         return extraNs > 0;
     }

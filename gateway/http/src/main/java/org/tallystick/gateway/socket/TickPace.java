@@ -4,8 +4,11 @@ import java.util.concurrent.TimeUnit;
 
 /** Decides how soon a tick may follow another. Few sockets get each event at once; many sockets or events get batches. */
 final class TickPace {
-    /** The longest time between two ticks, unless there are over a hundred sockets. */
+    /** The longest time between two ticks, unless there are over a hundred sockets or nothing happens. */
     static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    /** The time between two ticks while nothing happens. */
+    static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final long MAX_TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
     /** Keeps the writes near 10,000 a second. */
@@ -14,6 +17,16 @@ final class TickPace {
     private static final long NS_AN_EVENT = TimeUnit.MICROSECONDS.toNanos(100);
 
     private long batchNs;
+    private long activeNs = System.nanoTime();
+
+    void onActivity(long tickNs) {
+        activeNs = tickNs;
+    }
+
+    /** How long the hub may sleep after a tick. Computed figures can follow their event by a tick. */
+    long longestGapNs(long tickNs) {
+        return tickNs - activeNs < 2 * TICK_NS ? TICK_NS : REST_NS;
+    }
 
     /** The least time from the beginning of a tick, which had so many new events, to that of the next. */
     long gapNs(int sockets, long events, long tookNs) {

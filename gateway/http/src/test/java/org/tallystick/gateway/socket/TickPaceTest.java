@@ -30,4 +30,15 @@ final class TickPaceTest {
         assertEquals(4_000_000, pace.gapNs(1, 1, 2_000_000));
         assertEquals(205_000_000, pace.gapNs(1000, 1, 200_000_000));
     }
+
+    @Test
+    void shouldRestOnlyAfterTwoTicksWithoutActivity() {
+        TickPace resting = new TickPace();
+        resting.onActivity(0);
+        assertEquals(TickPace.TICK_NS, resting.longestGapNs(TickPace.TICK_NS));
+        assertEquals(TickPace.REST_NS, resting.longestGapNs(2 * TickPace.TICK_NS));
+
+        resting.onActivity(TickPace.REST_NS);
+        assertEquals(TickPace.TICK_NS, resting.longestGapNs(TickPace.REST_NS));
+    }
 }

@@ -25,6 +25,7 @@ public final class DropCopyReaders implements AutoCloseable {
     /** The sockets of the views end it early. */
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final ExchangeEndpoint exchange;
@@ -66,6 +67,9 @@ public final class DropCopyReaders implements AutoCloseable {
             }
             List<ExchangeReport> next = new ArrayList<>();
             reports.drainTo(next, most);
+            if (reports.size() + next.size() >= MOST_WAITING) {
+                bell.ring();
+            }
             return next;
         }
 
@@ -136,6 +140,7 @@ public final class DropCopyReaders implements AutoCloseable {
     }
 
     private void run() {
+        long pauseNs = PAUSE_NS;
         while (isRunning) {
             int work = 0;
             for (Copy copy : copies) {
@@ -146,9 +151,8 @@ public final class DropCopyReaders implements AutoCloseable {
                     work += copy.poll();
                 }
             }
-            if (work == 0) {
-                bell.listen().sleep(copies.isEmpty() ? SILENCE_NS : PAUSE_NS);
-            }
+            boolean isActive = work > 0 || bell.listen().sleep(copies.isEmpty() ? SILENCE_NS : pauseNs);
+            pauseNs = isActive ? PAUSE_NS : Math.min(LONGEST_PAUSE_NS, 2 * pauseNs);
         }
         copies.forEach(copy -> CloseHelper.quietClose(copy.feed));
     }

@@ -11,7 +11,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.tallystick.client.EventStreamConfig;
@@ -20,6 +19,7 @@ import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.OrderHistory;
 import org.tallystick.codecs.internal.Daemons;
+import org.tallystick.codecs.internal.Sleeper;
 import org.tallystick.gateway.fix.message.ExchangeReport;
 import org.tallystick.gateway.fix.message.FillSums;
 import org.tallystick.gateway.fix.message.ReportLabels;
@@ -157,7 +157,7 @@ public final class ParticipantViews implements AutoCloseable {
                 // A view does not receive other participants' events, but a new snapshot has the newest number.
                 feed.connect(config());
             } else {
-                LockSupport.parkNanos(PAUSE_NS);
+                Sleeper.current().sleep(PAUSE_NS);
             }
         }
     }
