@@ -13,7 +13,8 @@ import picocli.CommandLine.Option;
             "Measures throughput with default settings and eight traders.",
             "Three nodes force their logs to the disk, and a feed process reads their events. Eight participants",
             "trade the mix equity with each other, each on its own connection. An echo service with the same",
-            "settings takes turns with the exchange. Prints the rate, and how far the feed process lags."
+            "settings takes turns with the exchange, and so does the echo at its best threading. Prints the rate,",
+            "how far the feed process lags, and the CPU time of each process."
         },
         footer = "  tally bench defaults --out target/defaults")
 final class DefaultsBenchCommand extends BenchmarkCommand {

@@ -60,7 +60,7 @@ final class SuiteCommands {
     @Command(
             name = "quick",
             description = {
-                "Runs short benchmarks, in less than five minutes on two cores.",
+                "Runs short benchmarks, in less than eight minutes on two cores.",
                 "Each runs in a JVM of its own, with few rounds. Prints a verdict on each target and names those that",
                 "were not measured. Quote figures from 'tally bench full' only. Progress goes to standard error."
             },
@@ -92,7 +92,7 @@ final class SuiteCommands {
     @Command(
             name = "full",
             description = {
-                "Runs all benchmarks, in about an hour on two cores.",
+                "Runs all benchmarks, in about 70 minutes on two cores.",
                 "Each runs in a JVM of its own. A report (index.html, report.md) is written beside the results, with",
                 "a verdict on each target. A suite that was interrupted continues with the first benchmark that is not",
                 "complete. A benchmark that fails is reported as FAIL, with its output in the folder logs, and the",

@@ -70,7 +70,7 @@ final class BenchClusterCommandTest {
                 "--json",
                 json.toString());
 
-        assertSaid("nodes 3, durability memory, profile local, heartbeat timeout 1s, 200 orders a second");
+        assertSaid("nodes 3, durability memory, profile auto, heartbeat timeout 1s, 200 orders a second");
         assertSaid("elections that no kill caused");
         assertSaid("verdict: ok");
         assertTrue(Files.readString(json).contains("\"answer_median_ns\" : "), () -> out.toString());
@@ -133,7 +133,7 @@ final class BenchClusterCommandTest {
         assertEquals("slow-consumer", run.bench());
         assertEquals(2, run.series().size());
 
-        assertSaid("nodes 1, durability memory, profile local, heartbeat timeout 2s, 200 orders a second");
+        assertSaid("nodes 1, durability memory, profile auto, heartbeat timeout 2s, 200 orders a second");
         assertSaid("reports that were lost and told as lost");
         assertTrue(Files.readString(json).contains("\"stopped\" : "), out::toString);
     }

@@ -54,7 +54,7 @@ final class BenchRigCommandTest {
         String said = out.toString();
         BenchRun file = BenchRun.read(run);
         assertEquals(file.isGood() ? ExitCodes.DONE : ExitCodes.FAILED, code, () -> said + err);
-        assertTrue(said.startsWith("rtt; nodes embedded, durability memory, profile local; commit "), said);
+        assertTrue(said.startsWith("rtt; nodes embedded, durability memory, profile auto; commit "), said);
         assertTrue(said.contains("mix 'orders': "), said);
         assertTrue(said.contains("p99.9"), said);
         assertTrue(said.contains(file.isGood() ? "verdict: ok" : "verdict: FAIL"), said);
@@ -75,8 +75,9 @@ final class BenchRigCommandTest {
         int code = tally("bench", "defaults", "--rounds=1", "--seconds=1", "--warm-up=0", "--no-echo", "--out=" + run);
 
         assertEquals(ExitCodes.DONE, code, () -> out + "\n" + err);
-        assertTrue(out.toString().startsWith("defaults; nodes 3, durability disk, profile local;"), out::toString);
+        assertTrue(out.toString().startsWith("defaults; nodes 3, durability disk, profile auto;"), out::toString);
         assertTrue(out.toString().contains("feed process: lag after a round"), out::toString);
+        assertTrue(out.toString().contains("CPU time per command: feed process"), out::toString);
         assertTrue(
                 BenchRun.read(run).values().stream()
                         .anyMatch(each -> each.name().startsWith("trades") && each.value() > 0),

@@ -16,7 +16,7 @@ import org.tallystick.node.local.NodeHost;
 public record ClientDriverProcess(Process process, String folder) implements AutoCloseable {
     /** Is that process: says where its shared memory is, and waits for the end of its input. */
     public static void main(String[] arguments) throws IOException {
-        try (ClientDriver driver = ClientDriver.launch(Threading.QUIET)) {
+        try (ClientDriver driver = ClientDriver.launch(Threading.AUTO)) {
             System.out.write((driver.folder() + "\n").getBytes(StandardCharsets.UTF_8));
             System.out.flush();
             while (System.in.read() >= 0) {

@@ -29,7 +29,6 @@ import org.tallystick.flow.run.RunSummary;
 import org.tallystick.flow.run.SessionRunner;
 import org.tallystick.node.Durability;
 import org.tallystick.node.NodeSettings;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.LocalNode;
@@ -145,8 +144,7 @@ public final class ClusterTorture implements AutoCloseable {
                 LocalClusterConfig.builder(folder).nodes(terms.nodes).durability(terms.durability);
         if (!terms.kinds.isEmpty()) {
             faults = new Faults(terms.kinds, terms.nodes, folder);
-            config.threading(Threading.QUIET)
-                    .setting(NodeSettings.Key.HEARTBEAT_TIMEOUT.text, "1s")
+            config.setting(NodeSettings.Key.HEARTBEAT_TIMEOUT.text, "1s")
                     .setting(NodeSettings.Key.OPEN_NETWORK.text, Boolean.toString(faults.hasNetwork()))
                     .hosts(IntStream.range(0, terms.nodes)
                             .mapToObj(faults::host)

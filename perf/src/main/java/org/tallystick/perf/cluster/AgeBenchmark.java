@@ -20,7 +20,6 @@ import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.flow.run.MarketClient;
 import org.tallystick.gateway.feed.FeedConfig;
 import org.tallystick.gateway.feed.FeedServer;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.perf.mix.Mix;
 import org.tallystick.perf.mix.MixChoice;
@@ -41,9 +40,8 @@ public record AgeBenchmark(ClusterTerms terms, long young, long old, String main
 
     @Override
     public void run(Path folder, BenchNotes notes, Listener listener) throws IOException {
-        try (LocalCluster cluster = LocalCluster.start(terms.config(folder.resolve("cluster"))
-                        .threading(Threading.QUIET)
-                        .build());
+        try (LocalCluster cluster = LocalCluster.start(
+                        terms.config(folder.resolve("cluster")).build());
                 RemoteExchange exchange = RemoteExchange.at(cluster).open();
                 FeedServer feed = FeedServer.launch(FeedConfig.of(
                                 exchange,
@@ -53,7 +51,7 @@ public record AgeBenchmark(ClusterTerms terms, long young, long old, String main
                         .build());
                 Mix mix = MIX.create();
                 ExchangeClient client = ExchangeClient.open(ClusterAccess.quiet(cluster), mix)) {
-            terms.describe(notes, cluster, Threading.QUIET);
+            terms.describe(notes, cluster);
             notes.remark(MIX.describe());
             notes.remark("CPU time of the reader's own process; the terminal has the development key, and a"
                     + " feed process runs");

@@ -1,7 +1,12 @@
 package org.tallystick.perf.cluster;
 
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.tallystick.flow.fault.UpgradeTrial;
+import org.tallystick.node.Threading;
 
 /** Another build of the exchange, whose nodes take turns with ours. Its jar names the rest of its class path. */
 public record Baseline(Path jar) {
@@ -12,6 +17,17 @@ public record Baseline(Path jar) {
      */
     public static Baseline in(Path checkout) {
         return new Baseline(UpgradeTrial.jarOf(checkout.toAbsolutePath().normalize()));
+    }
+
+    /** Whether its nodes have this threading. */
+    boolean knows(Threading threading) {
+        try (URLClassLoader build =
+                new URLClassLoader(new URL[] {jar.toUri().toURL()}, ClassLoader.getPlatformClassLoader())) {
+            return Stream.of(build.loadClass(Threading.class.getName()).getFields())
+                    .anyMatch(field -> field.getName().equals(threading.name()));
+        } catch (IOException | ClassNotFoundException e) {
+            throw new IllegalArgumentException(jar + " is not a complete build: " + e, e);
+        }
     }
 
     String jvmFlag() {

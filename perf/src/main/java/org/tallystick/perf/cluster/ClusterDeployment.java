@@ -48,6 +48,7 @@ final class ClusterDeployment implements Deployment {
     private final Threading clientThreading;
     private ClientDriver driver;
     private boolean isHeld;
+    private boolean staysAwake;
     private long heldTerm;
 
     /** Starts the cluster and puts it to rest; with {@link Threading#LOCAL} the client drives its own media driver. */
@@ -122,10 +123,18 @@ final class ClusterDeployment implements Deployment {
     }
 
     @Override
+    public void stayAwake() {
+        staysAwake = true;
+    }
+
+    @Override
     public void leave() {
         CloseHelper.close(driver);
         driver = null;
-        hold();
+        if (!staysAwake) {
+            hold();
+        }
+        staysAwake = false;
         force(cluster.folder().toFile(), ".rec");
         force(cluster.feed().folder().toFile(), "");
     }

@@ -21,17 +21,13 @@ public record ClusterTerms(
         return LocalClusterConfig.builder(folder)
                 .nodes(topology.nodes())
                 .durability(durability)
-                .threading(Threading.LOCAL)
                 .setting("heartbeatTimeout", heartbeatTimeout)
                 .setting("snapshotLogLength", "0");
     }
 
     /** Notes the terms and the JVM flags of the nodes. */
-    void describe(BenchNotes notes, LocalCluster cluster) {
-        describe(notes, cluster, Threading.LOCAL);
-    }
-
-    public void describe(BenchNotes notes, LocalCluster cluster, Threading profile) {
+    public void describe(BenchNotes notes, LocalCluster cluster) {
+        Threading profile = Threading.AUTO;
         String timeout = heartbeatTimeout.isEmpty() ? "the default" : heartbeatTimeout;
         String conditions = String.format(
                 Locale.ROOT,

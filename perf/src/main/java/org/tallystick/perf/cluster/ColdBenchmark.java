@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.tallystick.node.NodeSettings;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.perf.mix.MixChoice;
 import org.tallystick.perf.rig.BenchNotes;
@@ -41,7 +40,6 @@ public record ColdBenchmark(ClusterTerms terms, Duration window, Duration settle
     private void warmClient(Path folder) throws IOException {
         try (LocalCluster cluster = LocalCluster.start(terms.config(folder)
                         .nodes(1)
-                        .threading(Threading.QUIET)
                         .setting(NodeSettings.Key.WARM_UP.text, "off")
                         .build());
                 ExchangeClient client = connect(cluster)) {

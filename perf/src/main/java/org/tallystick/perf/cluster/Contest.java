@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +18,7 @@ import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.tallystick.node.Durability;
+import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.perf.echo.EchoNode;
 import org.tallystick.perf.echo.EchoSizes;
@@ -113,6 +115,11 @@ final class Contest implements AutoCloseable {
 
     /** Adds an exchange, and the echoes and the baseline that the terms ask for. */
     void addAll() {
+        addAll(Threading.LOCAL);
+    }
+
+    /** The same, with the threading for a baseline that lacks that of the terms. */
+    void addAll(Threading fallback) {
         addExchange(BenchRun.EXCHANGE, terms.durability(), terms.sessions());
         if (terms.hasEcho()) {
             addEcho(ECHO, false, EchoSizes.Bundles.NONE);
@@ -121,7 +128,7 @@ final class Contest implements AutoCloseable {
             addEcho(RECORDER, true, EchoSizes.Bundles.NONE);
         }
         if (terms.baseline() != null) {
-            addBaseline(terms.baseline());
+            addBaseline(terms.baseline(), terms.baseline().knows(terms.threading()) ? terms.threading() : fallback);
         }
     }
 
@@ -161,17 +168,19 @@ final class Contest implements AutoCloseable {
         hasSnapshots = true;
     }
 
-    private void addBaseline(Baseline baseline) {
-        notes.remark("%s: the nodes of %s, commit %s", BASELINE, baseline.jar(), ThisMachine.commitOf(baseline.jar()));
+    private void addBaseline(Baseline baseline, Threading threading) {
+        notes.remark(
+                "%s: the nodes of %s, commit %s, profile %s",
+                BASELINE,
+                baseline.jar(),
+                ThisMachine.commitOf(baseline.jar()),
+                threading.name().toLowerCase(Locale.ROOT));
         LocalClusterConfig config = cluster(BASELINE, terms.durability())
+                .threading(threading)
                 .jvmFlag(baseline.jvmFlag())
                 .build();
         add(Entrant.exchange(
-                BASELINE,
-                new ClusterDeployment(config, terms.threading()),
-                terms.mix(),
-                terms.sessions(),
-                terms.hasBundles()));
+                BASELINE, new ClusterDeployment(config, threading), terms.mix(), terms.sessions(), terms.hasBundles()));
     }
 
     Entrant addExchange(String name, Durability durability, int maxSessions) {
@@ -182,19 +191,24 @@ final class Contest implements AutoCloseable {
     }
 
     void addEcho(String name, boolean isRecording, EchoSizes.Bundles bundles) {
+        addEcho(name, terms.threading(), isRecording, bundles);
+    }
+
+    Entrant addEcho(String name, Threading threading, boolean isRecording, EchoSizes.Bundles bundles) {
         Deployment deployment;
         if (terms.topology().isProcesses()) {
             LocalClusterConfig config = cluster(name, terms.durability())
+                    .threading(threading)
                     .program(EchoNode.class.getName())
                     .jvmFlag(EchoNode.jvmFlag(isRecording))
                     .build();
-            deployment = new ClusterDeployment(config, terms.threading());
+            deployment = new ClusterDeployment(config, threading);
         } else {
             deployment = new EmbeddedDeployment(
                     folder.resolve(name), terms.durability(), EchoNode.service(isRecording), false);
         }
         EchoSizes lengths = new EchoSizes(sizes.messageBytes(), sizes.reportBytes(), sizes.eventBytes(), bundles);
-        add(Entrant.echo(name, deployment, lengths));
+        return add(Entrant.echo(name, deployment, lengths));
     }
 
     LocalClusterConfig.Builder cluster(String name, Durability durability) {
@@ -217,6 +231,17 @@ final class Contest implements AutoCloseable {
         return entrant;
     }
 
+    /** Stops a participant before the rounds. */
+    void remove(Entrant entrant) {
+        entrants.remove(entrant);
+        entrant.close();
+    }
+
+    /** Gives a participant a turn before the rounds, as round 0. */
+    void tryOut(Entrant entrant, Turn turn) throws IOException {
+        take(entrant, 0, turn, false);
+    }
+
     /** The rounds will take all of the cores, so every turn warms up under such a load. */
     void expectGreatLoad() {
         isLoadGreat = true;
@@ -233,14 +258,14 @@ final class Contest implements AutoCloseable {
             for (int i = 0; i < order.size(); i++) {
                 listener.onProgress(
                         "taking turns", "turns", (round - 1L) * order.size() + i, (long) terms.rounds() * order.size());
-                take(order.get(i), round, turn);
+                take(order.get(i), round, turn, i == order.size() - 1 && round < terms.rounds());
             }
             order = new ArrayList<>(order);
             Collections.reverse(order);
         }
     }
 
-    private void take(Entrant entrant, int round, Turn turn) throws IOException {
+    private void take(Entrant entrant, int round, Turn turn, boolean hasNextTurn) throws IOException {
         entrant.enter(terms.sessions());
         try {
             Set<Integer> leaders = hasLed.computeIfAbsent(entrant.name, name -> new HashSet<>());
@@ -249,6 +274,9 @@ final class Contest implements AutoCloseable {
             }
             turn.take(entrant, round);
             notes.sample();
+            if (hasNextTurn) {
+                entrant.deployment.stayAwake();
+            }
         } finally {
             entrant.leave();
         }
@@ -279,10 +307,12 @@ final class Contest implements AutoCloseable {
                     () -> OpenLoop.run(entrant.peer(), entrant.idle(), slice.lasting(RUN_IN_SLICE, RUN_IN_SLICE)),
                     limit.minusNanos(System.nanoTime() - beganNs));
         }
-        notes.details()
-                .withObject("/warm_up_ms")
-                .withArrayProperty(entrant.name)
-                .add((System.nanoTime() - beganNs) / 1_000_000);
+        if (round > 0) {
+            notes.details()
+                    .withObject("/warm_up_ms")
+                    .withArrayProperty(entrant.name)
+                    .add((System.nanoTime() - beganNs) / 1_000_000);
+        }
         if (!areResting) {
             notes.remark(
                     "%s, round %d: the compilers were not seen to rest in %d s",

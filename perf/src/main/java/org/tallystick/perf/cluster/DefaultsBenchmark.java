@@ -4,11 +4,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
-import org.tallystick.perf.echo.EchoSizes;
 import org.tallystick.perf.mix.MixChoice;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
@@ -19,7 +23,7 @@ import org.tallystick.perf.rig.RoundResult;
 
 /**
  * The throughput of three nodes with default settings and a feed process, while eight participants trade with each
- * other, beside that of an echo with the same settings.
+ * other, beside that of an echo with the same settings and of one at its best threading.
  *
  * @param mainClass of {@code tally}, which runs the feed process
  */
@@ -41,30 +45,61 @@ public record DefaultsBenchmark(int rounds, Duration warmUp, Duration steady, bo
                     contest.cluster(BenchRun.EXCHANGE, terms.durability()).build(), terms.threading());
             Crowd crowd = new Crowd();
             contest.add(Entrant.of(BenchRun.EXCHANGE, nodes, access -> new CrowdClient(access, crowd)));
+            Map<String, Integer> windows = new HashMap<>();
             if (hasEcho) {
-                contest.addEcho(Contest.ECHO, false, EchoSizes.Bundles.NONE);
+                BestEcho.add(contest, notes, echo -> {
+                    int window = ThroughputBenchmark.findWindow(echo, terms.round());
+                    windows.put(echo.name, window);
+                    return ClosedLoop.run(echo.peer(), echo.idle(), terms.round(), window)
+                            .achievedPerSecond();
+                });
             }
             WatchedFeed feed = new WatchedFeed(nodes.cluster(), mainClass);
-            Map<String, Integer> windows = new HashMap<>();
+            Map<Integer, Double> ratesWithFeed = new HashMap<>();
             contest.turns((entrant, number) -> {
                 Round round = entrant.fit(terms.round());
                 if (entrant.peer() instanceof CrowdClient traders) {
                     int window = windows.computeIfAbsent(entrant.name, any -> traders.window());
                     feed.awaitCaughtUp(entrant);
                     contest.measureLegs(entrant, number, peer -> {
+                        int leader = nodes.leader();
+                        Map<String, Long> beforeNs = processorNsByRole(nodes, leader);
                         RoundResult result = ClosedLoop.run(peer, entrant.idle(), round, window);
-                        note(result, entrant, traders, feed, notes);
+                        double rate = note(result, entrant, traders, feed, notes);
+                        if (result.isGood()) {
+                            ratesWithFeed.put(number, rate);
+                            processorNsByRole(nodes, leader)
+                                    .forEach((role, timeNs) -> notes.figure("CPU time per command: " + role, "ns")
+                                            .add((double) (timeNs - beforeNs.get(role)) / traders.sent()));
+                        }
                         return result;
                     });
                 } else {
-                    int window = windows.computeIfAbsent(
-                            entrant.name, any -> ThroughputBenchmark.findWindow(entrant, round));
+                    int window = windows.get(entrant.name);
                     contest.measureLegs(entrant, number, peer -> ClosedLoop.run(peer, entrant.idle(), round, window));
                 }
             });
             windows.forEach((name, window) -> notes.remark("%s: up to %,d messages in flight", name, window));
+            BestEcho.noteRatio(notes, ratesWithFeed);
             notes.throughputRatio(BenchRun.EXCHANGE, Contest.ECHO);
             notes.processorRatio(BenchRun.EXCHANGE, Contest.ECHO);
+        }
+    }
+
+    private static Map<String, Long> processorNsByRole(ClusterDeployment nodes, int leader) {
+        List<Long> processes = new ArrayList<>(nodes.processes());
+        processes.add(ProcessHandle.current().pid());
+        Collections.swap(processes, 0, leader);
+        try {
+            Iterator<Long> timesNs = NodeReadings.processorNs(processes).iterator();
+            Map<String, Long> byRole = new LinkedHashMap<>();
+            byRole.put("leader", timesNs.next());
+            byRole.put("each follower", (timesNs.next() + timesNs.next()) / 2);
+            byRole.put("feed process", timesNs.next());
+            byRole.put("client", timesNs.next());
+            return byRole;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -72,7 +107,7 @@ public record DefaultsBenchmark(int rounds, Duration warmUp, Duration steady, bo
         return new RigTerms(
                 Topology.THREE,
                 Durability.DISK,
-                Threading.LOCAL,
+                Threading.AUTO,
                 "",
                 MixChoice.of("equity"),
                 1,
@@ -86,8 +121,11 @@ public record DefaultsBenchmark(int rounds, Duration warmUp, Duration steady, bo
                 null);
     }
 
-    /** Lets the feed process catch up, so that the echo does not pay for it, and notes a round that has just ended. */
-    private void note(RoundResult result, Entrant entrant, CrowdClient traders, WatchedFeed feed, BenchNotes notes) {
+    /**
+     * Lets the feed process catch up, so that the echo does not pay for it, and notes a round that has just ended. Returns
+     * the rate that includes this time.
+     */
+    private double note(RoundResult result, Entrant entrant, CrowdClient traders, WatchedFeed feed, BenchNotes notes) {
         long endedNs = System.nanoTime();
         long lag;
         try {
@@ -97,15 +135,17 @@ public record DefaultsBenchmark(int rounds, Duration warmUp, Duration steady, bo
             throw new UncheckedIOException(e);
         }
         long catchUpNs = lag == 0 ? 0 : System.nanoTime() - endedNs;
+        double loadNs = warmUp.plus(steady).toNanos();
+        double rate = result.achievedPerSecond() * loadNs / (loadNs + catchUpNs);
         if (result.isGood()) {
-            double loadNs = warmUp.plus(steady).toNanos();
             notes.figure("commands a second", "1/s").add(result.achievedPerSecond());
             notes.figure("commands a second, with the feed's time to catch up", "1/s")
-                    .add(result.achievedPerSecond() * loadNs / (loadNs + catchUpNs));
+                    .add(rate);
             notes.figure("feed process: lag after a round", "events").add(lag);
             notes.figure("feed process: time to catch up", "ms").add(catchUpNs / 1e6);
             notes.figure("trades for 100 commands", "trades").add(100.0 * traders.trades() / traders.sent());
             notes.figure("rejects for 100 commands", "rejects").add(100.0 * traders.rejects() / traders.sent());
         }
+        return rate;
     }
 }

@@ -13,6 +13,9 @@ interface Deployment extends AutoCloseable {
     /** Whether {@link #enter} begins with an empty market each time. */
     boolean isNew();
 
+    /** The next turn is this participant's too, so its nodes need not rest before it. */
+    default void stayAwake() {}
+
     /** Closes the way and puts the nodes to rest. */
     void leave();
 

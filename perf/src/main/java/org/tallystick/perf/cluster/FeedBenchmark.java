@@ -23,7 +23,6 @@ import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.flow.run.MarketClient;
 import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.common.Worker;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.perf.mix.ExpiringOrders;
 import org.tallystick.perf.rig.BenchNotes;
@@ -110,12 +109,11 @@ public record FeedBenchmark(ClusterTerms terms, Duration warmUp, Duration steady
         Path data = folder.resolve("gateway");
         String token = new TokenStore(data).create(MarketClient.PARTICIPANT, List.of("view"), "benchmark");
         // Five processes that spin would take the cores from each other.
-        try (LocalCluster cluster = LocalCluster.start(terms.config(folder.resolve("cluster"))
-                        .threading(Threading.QUIET)
-                        .build());
+        try (LocalCluster cluster = LocalCluster.start(
+                        terms.config(folder.resolve("cluster")).build());
                 ExpiringOrders mix = new ExpiringOrders();
                 ExchangeClient trader = ExchangeClient.open(ClusterAccess.quiet(cluster), mix)) {
-            terms.describe(notes, cluster, Threading.QUIET);
+            terms.describe(notes, cluster);
             notes.remark(mix.describe());
             notes.remark(
                     "times begin with the order's time in the leader's log, so they include its commit; all readers sleep when idle");

@@ -10,7 +10,6 @@ import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.flow.run.MarketClient;
 import org.tallystick.gateway.common.TokenStore;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.perf.mix.ExpiringOrders;
 import org.tallystick.perf.rig.BenchNotes;
@@ -35,12 +34,11 @@ public record GatewayBenchmark(ClusterTerms terms, int readers, Duration warmUp,
         Path data = folder.resolve("gateway");
         String token = new TokenStore(data).create(MarketClient.PARTICIPANT, List.of("view", "trade"), "benchmark");
         // Nodes and clients sleep when idle: threads that spin would take the cores from the gateway.
-        try (LocalCluster cluster = LocalCluster.start(terms.config(folder.resolve("cluster"))
-                        .threading(Threading.QUIET)
-                        .build());
+        try (LocalCluster cluster = LocalCluster.start(
+                        terms.config(folder.resolve("cluster")).build());
                 ExpiringOrders mix = new ExpiringOrders();
                 ExchangeClient binary = ExchangeClient.open(ClusterAccess.quiet(cluster), mix)) {
-            terms.describe(notes, cluster, Threading.QUIET);
+            terms.describe(notes, cluster);
             notes.remark(mix.describe());
             notes.remark(
                     "%,d readers of book and trades check every sequence, 1 in %d also checksums and trade ids; one more is stuck",

@@ -6,10 +6,10 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.tallystick.node.Threading;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
-import org.tallystick.perf.rig.Peer;
 
 /** Processor time of nodes that have nothing to do, while a client is connected and sends nothing. */
 public record IdleBenchmark(RigTerms terms) implements Benchmark {
@@ -23,7 +23,7 @@ public record IdleBenchmark(RigTerms terms) implements Benchmark {
             notes.remark(
                     "a client is connected and sends nothing; rounds of %d s",
                     terms.steady().toSeconds());
-            contest.addAll();
+            contest.addAll(Threading.QUIET);
             contest.turns((entrant, round) -> {
                 DoubleSummaryStatistics shares = measure(entrant, round == 1 ? FIRST_SETTLE_NS : SETTLE_NS);
                 notes.figure(entrant.name + ": share of a core, of the node that takes most", "share")
@@ -53,11 +53,11 @@ public record IdleBenchmark(RigTerms terms) implements Benchmark {
     /** The shares of a core that the nodes take. */
     private DoubleSummaryStatistics measure(Entrant entrant, long settleNs) throws IOException {
         entrant.peer().begin(null, 1);
-        poll(entrant.peer(), settleNs);
+        poll(entrant, settleNs);
         List<Long> processes = entrant.deployment.processes();
         List<Long> before = NodeReadings.processorNs(processes);
         long beganNs = System.nanoTime();
-        poll(entrant.peer(), terms.steady().toNanos());
+        poll(entrant, terms.steady().toNanos());
         List<Long> after = NodeReadings.processorNs(processes);
         long tookNs = System.nanoTime() - beganNs;
         DoubleSummaryStatistics shares = new DoubleSummaryStatistics();
@@ -67,10 +67,10 @@ public record IdleBenchmark(RigTerms terms) implements Benchmark {
         return shares;
     }
 
-    private static void poll(Peer peer, long durationNs) {
+    private static void poll(Entrant entrant, long durationNs) {
         long untilNs = System.nanoTime() + durationNs;
         while (System.nanoTime() - untilNs < 0) {
-            peer.poll();
+            entrant.idle().idle(entrant.peer().poll());
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
         }
     }

@@ -53,7 +53,7 @@ public record RecoveryBenchmark(ClusterTerms terms, List<Long> commands, List<Lo
 
     private static void write(LocalClusterConfig config, Market market, long commands, Listener listener)
             throws IOException {
-        try (ClusterDeployment deployment = new ClusterDeployment(config, Threading.LOCAL)) {
+        try (ClusterDeployment deployment = new ClusterDeployment(config, Threading.AUTO)) {
             Access access = deployment.enter();
             try (ExchangeClient client = new ExchangeClient(access, market, 1)) {
                 SteadyLoad.send(client, access.idle(), commands, listener);

@@ -29,14 +29,18 @@ public record RttBenchmark(RigTerms terms, boolean hasFloor) implements Benchmar
             }
             contest.addAll();
             Floor floor = hasFloor && terms.topology().isProcesses() ? contest.addFloor() : null;
+            List<Long> intervalsUs = new ArrayList<>();
             contest.turns((entrant, round) -> {
                 if (Contest.FLOOR.equals(entrant.name)) {
-                    notes.figure(Contest.FLOOR + ": batch interval", "ns").add(floor.batchIntervalNs());
+                    intervalsUs.add(floor.batchIntervalNs() / 1_000);
                     contest.measure(entrant, entrant.name, round, peer -> floor.measure(peer, terms.round()));
                 } else {
                     contest.measureLegs(entrant, round, peer -> OpenLoop.run(peer, entrant.idle(), terms.round()));
                 }
             });
+            if (floor != null) {
+                notes.remark("%s: batch interval of each round, in microseconds: %s", Contest.FLOOR, intervalsUs);
+            }
             for (Entrant other : contest.entrants()) {
                 if (!other.name.equals(BenchRun.EXCHANGE)) {
                     PERCENTILES.forEach(each -> notes.percentileRatio(BenchRun.EXCHANGE, other.name, each));

@@ -17,7 +17,6 @@ import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.client.trading.Trader;
 import org.tallystick.client.trading.TraderConfig;
 import org.tallystick.embedded.RemoteExchange;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.perf.rig.BenchNotes;
@@ -89,7 +88,7 @@ public record StallBenchmark(ClusterTerms terms, List<StallSequence> sequences, 
     }
 
     private static RemoteExchange connect(LocalCluster cluster) {
-        return RemoteExchange.at(cluster).threading(Threading.QUIET).open();
+        return RemoteExchange.at(cluster).open();
     }
 
     private void repeat(Trader heavy, StallSequence sequence) {

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.node.Durability;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.perf.rig.BenchNotes;
@@ -36,7 +35,6 @@ public record StartBenchmark(Path launcher, int rounds) implements Benchmark {
         try (LocalCluster cluster = LocalCluster.start(LocalClusterConfig.builder(folder.resolve("cluster"))
                 .nodes(1)
                 .durability(Durability.MEMORY)
-                .threading(Threading.QUIET)
                 .build())) {
             cpuMs(cluster, launcher, "instrument add ABC");
             for (int round = -FIRST_RUNS; round < rounds; round++) {

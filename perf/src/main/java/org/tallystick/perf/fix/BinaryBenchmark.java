@@ -11,7 +11,6 @@ import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.flow.run.MarketClient;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.TokenStore;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.perf.cluster.ClusterTerms;
@@ -42,12 +41,11 @@ public record BinaryBenchmark(ClusterTerms terms, Duration warmUp, Duration stea
         Path data = folder.resolve("gateway");
         String token = new TokenStore(data).create(MarketClient.PARTICIPANT, List.of("trade"), "benchmark");
         Path trusted = data.resolve(ServerCertificate.DEVELOPMENT_PEM);
-        try (LocalCluster cluster = LocalCluster.start(terms.config(folder.resolve("cluster"))
-                        .threading(Threading.QUIET)
-                        .build());
+        try (LocalCluster cluster = LocalCluster.start(
+                        terms.config(folder.resolve("cluster")).build());
                 Mix mix = MixChoice.of("orders").create();
                 ExchangeClient direct = ExchangeClient.open(ClusterAccess.quiet(cluster), mix, Turns.USUAL_SESSIONS)) {
-            terms.describe(notes, cluster, Threading.QUIET);
+            terms.describe(notes, cluster);
             describe(mix, notes);
             direct.begin(null, 0);
             listener.onProgress("starting the gateways", "", 0, 0);

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.flow.run.MarketClient;
 import org.tallystick.gateway.common.TokenStore;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.perf.cluster.ClusterTerms;
@@ -42,13 +41,12 @@ public record FixBenchmark(
         Path data = folder.resolve("gateway");
         String token = new TokenStore(data).create(MarketClient.PARTICIPANT, List.of("trade"), "benchmark");
         // Nodes and clients sleep when idle: threads that spin would take the cores from the acceptors.
-        try (LocalCluster cluster = LocalCluster.start(terms.config(folder.resolve("cluster"))
-                        .threading(Threading.QUIET)
-                        .build());
+        try (LocalCluster cluster = LocalCluster.start(
+                        terms.config(folder.resolve("cluster")).build());
                 Mix mix = MixChoice.of("orders").create();
                 ExchangeClient binary = ExchangeClient.open(
                         ClusterAccess.quiet(cluster), mix, Math.max(Turns.USUAL_SESSIONS, sessions))) {
-            terms.describe(notes, cluster, Threading.QUIET);
+            terms.describe(notes, cluster);
             describe(mix, notes);
             binary.begin(null, 0);
             listener.onProgress("starting the gateway", "", 0, 0);

@@ -125,6 +125,9 @@ public final class FloorNode {
             int count = 0;
             while (count < MAX_DATAGRAMS_A_READ && link.receive()) {
                 count++;
+                if (!link.equals(source) && link.position() == written) {
+                    return;
+                }
             }
             // The source repeats its position if it misses an answer.
             if (link.equals(source) && link.position() == before) {

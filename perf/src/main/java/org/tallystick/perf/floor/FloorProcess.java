@@ -4,6 +4,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.channels.Selector;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,14 +16,18 @@ final class FloorProcess implements AutoCloseable {
     /** Linux schedules sessions as groups, and each node of an exchange has its own. */
     private static final Path SETSID = Path.of("/usr/bin/setsid");
 
-    /** Nearly all time is spent in the kernel, so the optimizing compiler would only add its pauses to the tail. */
+    /** Code is compiled once and early, so the compiler adds nothing to the tail. Standard output is for the ports. */
     private static final List<String> JVM_FLAGS = List.of(
-            "-XX:TieredStopAtLevel=1",
+            "-XX:-TieredCompilation",
+            "-XX:CompileThreshold=1000",
             "-XX:+UseSerialGC",
             "-Xmx32m",
             "-XX:-UsePerfData",
             "-XX:+DisplayVMOutputToStderr",
             "-Xlog:disable");
+
+    /** With so few sockets, a round trip is shorter with {@code poll} than with {@code epoll}. */
+    private static final String POLL_PROVIDER = "sun.nio.ch.PollSelectorProvider";
 
     private final Process process;
 
@@ -33,6 +38,9 @@ final class FloorProcess implements AutoCloseable {
         }
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JVM_FLAGS);
+        if (Class.forName(Selector.class.getModule(), POLL_PROVIDER) != null) {
+            command.add("-Djava.nio.channels.spi.SelectorProvider=" + POLL_PROVIDER);
+        }
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), FloorNode.class.getName()));
         command.addAll(List.of(log.toString(), Boolean.toString(isSynced), Integer.toString(followers)));
         process = new ProcessBuilder(command).start();

@@ -173,10 +173,13 @@ public final class BenchReport {
             List<String> notes = new ArrayList<>(run.failures());
             notes.addAll(run.conditions());
             notes.add("JVM flags: " + String.join(" ", run.java().flags()));
-            section.add(new Block.Heading(each.id() + (each.where().isEmpty() ? "" : ": " + each.where())))
-                    .table(RunTables.series(run))
-                    .table(RunTables.figures(run))
-                    .items(notes);
+            section.add(new Block.Heading(each.id() + (each.where().isEmpty() ? "" : ": " + each.where())));
+            // The chart of all runs has more lines than colours.
+            if ("rtt".equals(bench) && runs.size() > 1) {
+                String file = plots + "/run-" + each.id().replaceAll("[^\\w-]", "-") + ".svg";
+                Charts.of(bench, List.of(each)).ifPresent(chart -> section.add(new Block.Picture(file, chart)));
+            }
+            section.table(RunTables.series(run)).table(RunTables.figures(run)).items(notes);
         }
         return section;
     }

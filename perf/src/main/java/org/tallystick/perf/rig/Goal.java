@@ -14,6 +14,9 @@ public record Goal(
         String unit,
         boolean isMost,
         double target) {
+    /** The rate of {@code bench defaults} with the feed's time to catch up, as a ratio. */
+    public static final String TO_BEST_ECHO = "throughput with the feed keeping up, to the echo at its best threading";
+
     /** A figure is judged by the first goal that is about it. */
     public static final List<Goal> ALL = List.of(
             new Goal("rtt", "3", "disk", 2_000, "p50 of tallystick to floor", "ratio", true, 1.25),
@@ -39,6 +42,7 @@ public record Goal(
                     "ratio",
                     false,
                     0.3),
+            new Goal("defaults", "", "", 0, TO_BEST_ECHO, "ratio", false, 0.7),
             new Goal("defaults", "", "", 0, "throughput of tallystick to echo", "ratio", false, 1),
             new Goal("defaults", "", "", 0, "commands a second", "1/s", false, 100_000),
             new Goal("throughput", "3", "memory", 0, "throughput of tallystick-disk", "ratio", false, 0.2),
@@ -67,6 +71,8 @@ public record Goal(
             new Goal("runs", "3", "", 0, "pause of a snapshot", "ms", true, 50),
             new Goal("runs", "3", "", 0, "elections in all rounds", "elections", true, 0),
             new Goal("steps", "", "", 0, "longest step", "ms", true, 50),
+            new Goal(
+                    "idle", "", "", 0, "tallystick: share of a core, of the node that takes most", "share", true, 0.05),
             new Goal("idle", "", "", 0, "processor time of tallystick to baseline", "ratio", true, 1),
             new Goal("engine", "", "", 0, "our market to exchange-core's", "ratio", false, 1.4),
             new Goal("engine", "", "", 0, "the whole engine to exchange-core's", "ratio", false, 0.7),

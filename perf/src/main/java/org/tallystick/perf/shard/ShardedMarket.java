@@ -17,7 +17,6 @@ import org.tallystick.client.trading.TraderConfig;
 import org.tallystick.client.trading.TraderListener;
 import org.tallystick.embedded.RemoteShards;
 import org.tallystick.embedded.ShardFile;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalShards;
 import org.tallystick.node.local.NodeStatus;
@@ -41,10 +40,8 @@ final class ShardedMarket implements AutoCloseable {
 
     ShardedMarket(Path folder, int shards, ClusterTerms terms) {
         this.folder = folder;
-        clusters = LocalShards.prepare(
-                folder,
-                shards,
-                each -> terms.config(each).threading(Threading.QUIET).build());
+        clusters =
+                LocalShards.prepare(folder, shards, each -> terms.config(each).build());
         try {
             clusters.forEach(LocalCluster::startMissing);
             clusters.forEach(cluster -> cluster.awaitReady(LocalCluster.TIMEOUT));

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.tallystick.node.Threading;
 import org.tallystick.perf.cluster.ClusterTerms;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
@@ -24,7 +23,7 @@ public record ShardsBenchmark(ClusterTerms terms, int orders, int inFlight, int 
         try (ShardedMarket one = new ShardedMarket(folder.resolve("one"), 1, terms);
                 ShardedMarket two = new ShardedMarket(folder.resolve("two"), 2, terms)) {
             List<ShardedMarket> markets = List.of(one, two);
-            terms.describe(notes, one.first(), Threading.QUIET);
+            terms.describe(notes, one.first());
             notes.remark(
                             "%,d orders a round in two instruments, %d in flight in all; every second one trades",
                             orders, inFlight)

@@ -107,7 +107,7 @@ public final class BenchSuite {
             notes.nodes(
                     step.option("--nodes", ""),
                     Durability.valueOf(durability.toUpperCase(Locale.ROOT)),
-                    Threading.LOCAL);
+                    Threading.AUTO);
         }
         notes.fail(Long.parseLong(step.option("--rate", "0")), List.of(failure));
         notes.finish();

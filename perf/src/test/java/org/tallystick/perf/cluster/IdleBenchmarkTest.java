@@ -20,7 +20,7 @@ final class IdleBenchmarkTest extends TinyRuns {
                 new IdleBenchmark(new RigTerms(
                         Topology.ONE,
                         Durability.MEMORY,
-                        Threading.QUIET,
+                        Threading.AUTO,
                         "",
                         MixChoice.of("orders"),
                         1,

@@ -18,7 +18,7 @@ final class RigProcessesTest extends TinyRuns {
 
         assertEquals(List.of("echo+record", "floor", "tallystick"), names(run));
         assertNothingLost(run);
-        assertNotNull(value(run, "floor: batch interval"));
+        assertTrue(run.conditions().stream().anyMatch(line -> line.startsWith("floor: batch interval")));
         assertTrue(run.java().flags().contains("-XX:+UseSerialGC"), () -> "" + run.java());
         assertNotNull(value(run, "tallystick: allocated by the node"));
         assertNotNull(value(run, "echo+record: allocated by the node"));

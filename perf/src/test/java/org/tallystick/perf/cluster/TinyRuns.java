@@ -26,7 +26,7 @@ abstract class TinyRuns {
         return new RigTerms(
                 topology,
                 Durability.MEMORY,
-                topology.isProcesses() ? Threading.QUIET : Threading.LOCAL,
+                Threading.AUTO,
                 "",
                 MixChoice.of(mix),
                 1,

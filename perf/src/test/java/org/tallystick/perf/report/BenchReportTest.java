@@ -66,7 +66,7 @@ final class BenchReportTest {
         }
         assertFalse(page.contains("<script") || page.contains("src=") || page.contains("href="), "loads something");
         assertTrue(page.contains("9,538 a second of 10,000 were sent"), "no reason of a failed round");
-        for (String chart : List.of("rtt", "throughput", "failover")) {
+        for (String chart : List.of("rtt", "run-rtt-3-memory", "throughput", "failover")) {
             assertTrue(markdown.contains("](plots/" + chart + ".svg)"), chart);
             String svg = Files.readString(dir.resolve("plots/" + chart + ".svg"));
             assertFalse(svg.contains("NaN") || svg.contains("Infinity"), svg);

@@ -198,8 +198,8 @@ final class BenchSuiteTest {
 
     @Test
     void shouldPlanLessThanTheTimeThatIsPromised() {
-        assertTrue(Suites.quick().stream().mapToInt(Step::plannedSeconds).sum() <= 5 * 60);
-        assertTrue(Suites.full(dir).stream().mapToInt(Step::plannedSeconds).sum() <= 60 * 60);
+        assertTrue(Suites.quick().stream().mapToInt(Step::plannedSeconds).sum() <= 8 * 60);
+        assertTrue(Suites.full(dir).stream().mapToInt(Step::plannedSeconds).sum() <= 75 * 60);
     }
 
     @Test
