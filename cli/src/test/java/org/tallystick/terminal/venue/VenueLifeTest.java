@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.client.access.ClientKey;
+import org.tallystick.node.SettingsNote;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalShards;
 import org.tallystick.terminal.shell.Typed;
@@ -86,6 +87,10 @@ final class VenueLifeTest {
         tally("venue customer ALICE").says("tally_");
         assertEquals("", tally("venue customer ALICE").done());
         tally("venue customer OPERATOR").fails(1, "not just a trader");
+
+        write("nodes = 1", "feeds = 0", "backup = backup", "threading = quiet");
+        tally("venue up").says("restarting node-0");
+        assertEquals("quiet", SettingsNote.read(dir.resolve("node-0")).get("threading"));
 
         write("nodes = 3");
         tally("venue up").fails(2, "line 1: nodes", "tally cluster resize --nodes 3");

@@ -13,6 +13,7 @@ import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.internal.WakingIdle;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
@@ -38,8 +39,12 @@ public final class MarketClient extends BlockingClient<IOException> implements C
     /** A benchmark trades on top of a million resting orders or more, all of the cheapest kind. */
     private static final long BENCHMARK_ORDERS = 10_000_000;
 
+    /** The connection's timers run this often. */
+    private static final long LONGEST_SLEEP_NS = Duration.ofMillis(4).toNanos();
+
     private final Runnable afterClose;
     private final Failovers failovers;
+    private final IdleStrategy pacingIdle;
 
     private static final class Failovers implements ConnectionListener {
         private boolean hasReconnected;
@@ -88,6 +93,7 @@ public final class MarketClient extends BlockingClient<IOException> implements C
 
     private MarketClient(ExchangeConnection connection, IdleStrategy idle, Failovers failovers) {
         super(connection, idle::idle, TIMEOUT, IOException::new);
+        this.pacingIdle = idle;
         this.afterClose = () -> {};
         this.failovers = failovers;
     }
@@ -98,6 +104,7 @@ public final class MarketClient extends BlockingClient<IOException> implements C
                 access.idleStrategy()::idle,
                 access.patience,
                 IOException::new);
+        this.pacingIdle = access.idleStrategy();
         this.afterClose = afterClose;
         this.failovers = failovers;
     }
@@ -109,6 +116,18 @@ public final class MarketClient extends BlockingClient<IOException> implements C
         } catch (RuntimeException e) {
             afterFailure.run();
             throw e;
+        }
+    }
+
+    /** Polls until a message is due, and does not sleep past that time. */
+    void awaitDue(long dueNs) {
+        while (System.nanoTime() - dueNs < 0) {
+            if (!(pacingIdle instanceof WakingIdle)) {
+                poll();
+            } else if (connection().poll() == 0) {
+                long sleepNs = Math.min(LONGEST_SLEEP_NS, dueNs - System.nanoTime());
+                WakingIdle.awaitDriver(pacingIdle, sleepNs, sleepNs);
+            }
         }
     }
 

@@ -162,9 +162,7 @@ public final class SessionRunner {
             return System.nanoTime();
         }
         long intendedNs = dueNs(feed.rows());
-        while (System.nanoTime() - intendedNs < 0) {
-            entry.client().poll();
-        }
+        entry.client().awaitDue(intendedNs);
         return intendedNs;
     }
 
