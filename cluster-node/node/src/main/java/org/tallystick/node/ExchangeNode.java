@@ -19,6 +19,7 @@ import org.tallystick.codecs.JvmFlags;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.consensus.ClockRule;
 import org.tallystick.node.consensus.SteadyClock;
+import org.tallystick.node.counters.NodeTimes;
 import org.tallystick.node.driver.DatagramWait;
 import org.tallystick.node.driver.SharedMemory;
 import org.tallystick.node.log.NodeLog;
@@ -52,6 +53,7 @@ public final class ExchangeNode implements Agent {
     private final FailStop failStop;
     private final DutyCycle dutyCycle;
     private final Gate gate;
+    private final NodeTimes times;
     private final NodeParts parts;
     private MetricsServer metrics;
     private InetAddress ownAddress;
@@ -138,6 +140,7 @@ public final class ExchangeNode implements Agent {
         this.aeronFolder = config.aeronFolder() == null
                 ? SharedMemory.newFolder()
                 : config.aeronFolder().toAbsolutePath().toString();
+        this.times = new NodeTimes(nodesOnHost(), !config.threading().sleepsUntilWoken());
         this.parts = new NodeParts(this, otherService, dutyCycle, failStop, log, isStartedAnew);
     }
 
@@ -261,7 +264,11 @@ public final class ExchangeNode implements Agent {
             if (clock.isDue(nowNs)) {
                 parts.lookAtClock(nowNs);
             }
-            return parts.run();
+            int work = parts.run();
+            if (config.threading().isOneThread()) {
+                times.onRound(System.nanoTime() - nowNs);
+            }
+            return work;
         } catch (Throwable e) {
             throw failure(e);
         }
@@ -292,7 +299,7 @@ public final class ExchangeNode implements Agent {
         ErrorHandler warn = e -> log.warn("while closing: " + e);
         CloseHelper.closeAll(warn, statusServer, purgedLog);
         parts.close(warn, isHandover, wasLeader);
-        CloseHelper.closeAll(warn, scrubber, metrics, sharedMemory);
+        CloseHelper.closeAll(warn, times, scrubber, metrics, sharedMemory);
         metrics = null;
         RunningFile.delete(config.folder());
         CloseHelper.closeAll(warn, storage, folder);
@@ -408,6 +415,18 @@ public final class ExchangeNode implements Agent {
     /** Rounds made, those while a part waited included. */
     long rounds() {
         return dutyCycle.rounds();
+    }
+
+    NodeTimes times() {
+        return times;
+    }
+
+    /** Members with this node's host name, itself included. */
+    int nodesOnHost() {
+        long members = config.members().stream()
+                .filter(member -> member.host().equals(config.self().host()))
+                .count();
+        return (int) Math.max(1, members);
     }
 
     ClockWatch clock() {

@@ -348,7 +348,7 @@ public final class NodeMain {
         DiskRoom room = config.diskRoom();
         boolean isSharingCores = config.threading() == Threading.LOCAL;
         boolean isCrowded =
-                isSharingCores && membersOnThisHost() > Runtime.getRuntime().availableProcessors();
+                isSharingCores && node.nodesOnHost() > Runtime.getRuntime().availableProcessors();
         FollowerNaps naps = new FollowerNaps(System.nanoTime(), 0);
         // Nothing would wake a node whose clients come over shared memory.
         QuietRest rest = config.threading().sleepsUntilWoken() && !config.isSharedMemoryAlone()
@@ -372,12 +372,6 @@ public final class NodeMain {
         if (config.snapshots().onStop()) {
             takeSnapshot(node, idle);
         }
-    }
-
-    private long membersOnThisHost() {
-        return config.members().stream()
-                .filter(member -> member.host().equals(config.self().host()))
-                .count();
     }
 
     private void takeSnapshot(ExchangeNode node, IdleStrategy idle) {

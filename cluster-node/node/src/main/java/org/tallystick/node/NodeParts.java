@@ -12,6 +12,7 @@ import io.aeron.driver.MediaDriver;
 import java.net.InetAddress;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.LongConsumer;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
@@ -22,6 +23,7 @@ import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.access.ArchiveGuard;
 import org.tallystick.node.access.IngressGuard;
+import org.tallystick.node.capacity.EverySecond;
 import org.tallystick.node.consensus.BlockReporter;
 import org.tallystick.node.consensus.LogGuard;
 import org.tallystick.node.consensus.OwnConnection;
@@ -32,6 +34,7 @@ import org.tallystick.node.driver.DatagramWait;
 import org.tallystick.node.driver.DriverRounds;
 import org.tallystick.node.driver.LastDatagrams;
 import org.tallystick.node.internal.AgentThreads;
+import org.tallystick.node.internal.RecordingInternals;
 import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.memory.MemoryReporter;
 import org.tallystick.node.service.ExchangeService;
@@ -174,6 +177,7 @@ final class NodeParts {
 
     void launchOthers(NodeContexts contexts, NodeStorage storage, EmptyStart emptyStart) {
         launched = contexts;
+        node.times().watchThisThread();
         launchArchive(contexts, storage);
         launchOwnConnections(contexts);
         launchService(contexts, storage);
@@ -183,19 +187,27 @@ final class NodeParts {
 
     private void launchArchive(NodeContexts contexts, NodeStorage storage) {
         Aeron archiveAeron = contexts.archiveAeron(driver.sharedAgentInvoker(), failStop.tolerant(ARCHIVE));
-        Consumer<Agent> unforce = conductor -> {
+        Consumer<Agent> hooks = conductor -> {
+            timeSyncs(new RecordingInternals(conductor));
             if (storage.isSynced && otherService == null) {
                 UnforcedEvents.install(conductor, storage.reliedEventPosition());
             }
         };
         Archive.Context context = contexts.archive(archiveAeron, failStop.tolerant(ARCHIVE));
-        context.threadFactory(AgentThreads.beforeStart(context.threadFactory(), unforce));
+        context.threadFactory(AgentThreads.beforeStart(context.threadFactory(), hooks));
         archive = ArchiveGuard.launch(context, node.gate(), NodeContexts.ownStreams()::contains);
         AgentInvoker archiveInvoker = archive.invoker();
         if (archiveInvoker != null) {
-            unforce.accept(archiveInvoker.agent());
+            hooks.accept(archiveInvoker.agent());
             dutyCycle.addServing(ARCHIVE, 1, step(archiveInvoker, archiveInvoker::invoke));
         }
+    }
+
+    /** Each election starts a new recording session. */
+    private void timeSyncs(RecordingInternals recordings) {
+        int logStreamId = ConsensusModule.Configuration.logStreamId();
+        LongConsumer syncs = node.times().syncs()::record;
+        EverySecond.install(recordings.tracker, () -> recordings.timeWrites(logStreamId, syncs));
     }
 
     private void launchOwnConnections(NodeContexts contexts) {
@@ -234,8 +246,8 @@ final class NodeParts {
                             : capture);
         } else {
             if (clusteredService instanceof ExchangeService exchange) {
-                service.idleStrategySupplier(
-                        new BetweenRounds(config.threading()::newIdleStrategy, exchange::betweenCallbacks));
+                service.idleStrategySupplier(new BetweenRounds(
+                        config.threading()::newIdleStrategy, node.times().watching(exchange::betweenCallbacks)));
             }
             container = ClusteredServiceContainer.launch(service);
         }
@@ -261,7 +273,7 @@ final class NodeParts {
         if (otherService == null) {
             emptyStart.guard(consensus);
         }
-        consensusModule = IngressGuard.launch(consensus, node.gate());
+        consensusModule = IngressGuard.launch(consensus, node.gate(), node.times());
         failStop.check();
         AgentInvoker consensusInvoker = consensusModule.conductorAgentInvoker();
         if (consensusInvoker != null) {
@@ -340,7 +352,10 @@ final class NodeParts {
                 !config.threading().isOneThread(),
                 node.memory());
         exchangeService = exchange;
-        exchange.reportTimesTo(node.clock());
+        exchange.reportTimesTo((termId, logPosition, logTimeNs, engine, counters) -> {
+            node.clock().onTimer(termId, logPosition, logTimeNs, engine, counters);
+            node.times().publish(counters);
+        });
         StallWatch stalls = new StallWatch(
                 node::isReady,
                 exchange::firings,

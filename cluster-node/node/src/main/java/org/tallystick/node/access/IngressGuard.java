@@ -25,6 +25,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.node.capacity.EverySecond;
+import org.tallystick.node.counters.NodeTimes;
 import org.tallystick.node.driver.DriverNotices;
 import org.tallystick.node.internal.AgentThreads;
 import org.tallystick.node.internal.IngressInternals;
@@ -61,14 +62,14 @@ public final class IngressGuard implements ControlledFragmentHandler {
     /** Null where the node has no port. */
     private final IngressAdmission room;
 
-    private IngressGuard(Agent agent, ConsensusModule.Context context, Gate gate) {
+    private IngressGuard(Agent agent, ConsensusModule.Context context, Gate gate, NodeTimes times) {
         this.gate = gate;
         consensusModule = (ConsensusModuleControl) agent;
         aeron = new IngressInternals(agent);
         connecting = aeron.pending;
         tickets = LeaderTickets.install(aeron, context);
         next = aeron.handler;
-        throttled = ThrottledIngress.install(agent, context, gate, tickets, aeron);
+        throttled = ThrottledIngress.install(agent, context, gate, tickets, aeron, times);
         boolean hasPort = !context.ingressChannel().startsWith(CommonContext.IPC_CHANNEL);
         room = hasPort ? new IngressAdmission(gate.room(), aeron, context.sessionTimeoutNs()) : null;
         if (hasPort) {
@@ -82,13 +83,16 @@ public final class IngressGuard implements ControlledFragmentHandler {
     }
 
     /** Launches a consensus module that is guarded from its first round on, whoever drives it. */
-    public static ConsensusModule launch(ConsensusModule.Context context, Gate gate) {
-        context.threadFactory(
-                AgentThreads.beforeStart(context.threadFactory(), agent -> new IngressGuard(agent, context, gate)));
+    public static ConsensusModule launch(ConsensusModule.Context context, Gate gate, NodeTimes times) {
+        // Aeron calls this at the end of each round, so a commit's time includes neither the engine's work nor a sleep.
+        context.clusterTimeConsumerSupplier(concluded -> time ->
+                times.commits().afterRound(concluded.commitPositionCounter().getPlain()));
+        context.threadFactory(AgentThreads.beforeStart(
+                context.threadFactory(), agent -> new IngressGuard(agent, context, gate, times)));
         ConsensusModule module = ConsensusModule.launch(context);
         try {
             if (module.conductorAgentInvoker() != null) {
-                new IngressGuard(module.conductorAgentInvoker().agent(), context, gate);
+                new IngressGuard(module.conductorAgentInvoker().agent(), context, gate, times);
             }
             return module;
         } catch (RuntimeException e) {

@@ -9,6 +9,7 @@ import io.aeron.driver.DutyCycleTracker;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
+import org.tallystick.node.counters.NodeTimes;
 import org.tallystick.node.internal.IngressInternals;
 import org.tallystick.node.throttle.Throttle;
 
@@ -19,22 +20,34 @@ final class ThrottledIngress extends DutyCycleTracker {
     private final IngressInternals aeron;
     private final LeaderTickets tickets;
     private final Throttle throttle;
+    private final NodeTimes times;
     private long term = Aeron.NULL_VALUE;
     private boolean isAppendingHeld;
 
     private ThrottledIngress(
-            Agent agent, ConsensusModule.Context context, Gate gate, LeaderTickets tickets, IngressInternals aeron) {
+            Agent agent,
+            ConsensusModule.Context context,
+            Gate gate,
+            LeaderTickets tickets,
+            IngressInternals aeron,
+            NodeTimes times) {
         this.consensusModule = (ConsensusModuleControl) agent;
         this.context = context;
         this.aeron = aeron;
         this.tickets = tickets;
+        this.times = times;
         this.throttle = gate.newThrottle(this::append);
     }
 
     /** Takes the place of the tickets as the consensus module's tracker of duty cycles, and runs them first. */
     static ThrottledIngress install(
-            Agent agent, ConsensusModule.Context context, Gate gate, LeaderTickets tickets, IngressInternals aeron) {
-        ThrottledIngress ingress = new ThrottledIngress(agent, context, gate, tickets, aeron);
+            Agent agent,
+            ConsensusModule.Context context,
+            Gate gate,
+            LeaderTickets tickets,
+            IngressInternals aeron,
+            NodeTimes times) {
+        ThrottledIngress ingress = new ThrottledIngress(agent, context, gate, tickets, aeron, times);
         ingress.update(context.clusterClock().timeNanos());
         aeron.tracker.set(ingress);
         return ingress;
@@ -62,6 +75,11 @@ final class ThrottledIngress extends DutyCycleTracker {
         if (tickets.term() != term) {
             term = tickets.term();
             throttle.onNewTerm();
+            times.commits().onNewTerm();
+        }
+        // A thread of its own never sleeps, so the time between two rounds is a round's.
+        if (!context.useAgentInvoker()) {
+            times.onRound(durationNs);
         }
         // Aeron reads no ingress in other states, such as between a snapshot's place in the log and its end.
         if (throttle.holdsMessages()
@@ -91,6 +109,11 @@ final class ThrottledIngress extends DutyCycleTracker {
             // A message that has waited is no sign of life, and must not put off cancel-on-disconnect.
             sender.timeOfLastActivityNs(lastActivityNs);
         }
-        return action == Action.ABORT ? Aeron.NULL_VALUE : aeron.logPosition();
+        if (action == Action.ABORT) {
+            return Aeron.NULL_VALUE;
+        }
+        long position = aeron.logPosition();
+        times.commits().onAppend(position);
+        return position;
     }
 }

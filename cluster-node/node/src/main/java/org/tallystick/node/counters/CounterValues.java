@@ -18,7 +18,7 @@ public final class CounterValues {
     private final Map<Integer, Long> rejects = new TreeMap<>();
     private final Map<Integer, Long> aeron = new TreeMap<>();
     private final List<Recording> recordings = new ArrayList<>();
-    private final long[] applyTimes = new long[ApplyTimes.BUCKETS];
+    private final Map<NodeCounter, long[]> buckets = new EnumMap<>(NodeCounter.class);
     private final CountersReader counters;
     private final int memberId;
 
@@ -50,7 +50,12 @@ public final class CounterValues {
     }
 
     public long[] applyTimes() {
-        return Arrays.copyOf(applyTimes, applyTimes.length);
+        return times(TimeMetric.APPLY);
+    }
+
+    /** The count of each bucket. */
+    public long[] times(TimeMetric metric) {
+        return Arrays.copyOf(buckets.getOrDefault(metric.buckets, new long[0]), TimeMetric.BUCKETS);
     }
 
     /** Value of a counter of Aeron of which a node has one; {@link NodeCounter#UNKNOWN} where it has none. */
@@ -80,9 +85,9 @@ public final class CounterValues {
     private void add(NodeCounter counter, int detail, long value) {
         if (counter == NodeCounter.REJECTS) {
             rejects.put(detail, value);
-        } else if (counter == NodeCounter.APPLY_TIME) {
-            if (detail >= 0 && detail < applyTimes.length) {
-                applyTimes[detail] = value;
+        } else if (counter.isOneOfMany()) {
+            if (detail >= 0 && detail < TimeMetric.BUCKETS) {
+                buckets.computeIfAbsent(counter, key -> new long[TimeMetric.BUCKETS])[detail] = value;
             }
         } else {
             values.put(counter, value);

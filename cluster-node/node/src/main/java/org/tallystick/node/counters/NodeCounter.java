@@ -147,13 +147,27 @@ public enum NodeCounter {
     /** Time of all messages timed, in nanoseconds. */
     APPLY_TIME_SUM(23),
 
-    LEADERSHIP_TERM(26);
+    LEADERSHIP_TERM(26),
+
+    // The buckets of a TimeMetric, and its sum in nanoseconds.
+    SYNC_TIME(100),
+    SYNC_TIME_SUM(101),
+    COMMIT_TIME(102),
+    COMMIT_TIME_SUM(103),
+
+    LONGEST_ROUND(104, "longest_round_seconds", "Longest duty cycle of the last minute, without sleep.", 9),
+    CPU_STOLEN(
+            105, "cpu_stolen_seconds_total", "Time that the hypervisor took from the CPUs that the node may use.", 9),
+    CPU_THROTTLED(106, "cpu_throttled_seconds_total", "Time for which a CPU quota stopped the node's cgroup.", 9),
+    CPU_RUN_QUEUE(107, "cpu_run_queue_seconds_total", "Time for which the engine's thread waited for a CPU.", 9),
+    SPINNING(108, "spinning", "1 while the node polls for work, 0 while it sleeps until it is woken."),
+    BATCH_INTERVAL(109, "batch_interval_seconds", "Least time between the leader's batches; 0 without pacing.", 9);
 
     /** Lowest type id; Aeron's own are below 1000. */
     public static final int FIRST_TYPE_ID = 7100;
 
     /** Highest type id that is kept for counters of a node. */
-    public static final int LAST_TYPE_ID = 7199;
+    public static final int LAST_TYPE_ID = 7299;
 
     /** Value of a counter of something that the node does not know, or that has not been yet. */
     public static final long UNKNOWN = -1;
@@ -183,7 +197,7 @@ public enum NodeCounter {
 
     /** Whether there are several of the kind, told apart by the detail in their keys. */
     public boolean isOneOfMany() {
-        return this == REJECTS || this == APPLY_TIME;
+        return this == REJECTS || this == APPLY_TIME || this == SYNC_TIME || this == COMMIT_TIME;
     }
 
     /** The counter with an Aeron type id, null where it is none of these. */

@@ -15,7 +15,7 @@ import org.tallystick.engine.TradingVenue;
 /** Writes the counters of a node, from its service's thread; they go with the service's Aeron client. */
 public final class NodeCounters {
     private final Map<NodeCounter, Counter> counters = new EnumMap<>(NodeCounter.class);
-    private final Counter[] buckets = new Counter[ApplyTimes.BUCKETS];
+    private final Map<TimeMetric, Counter[]> histograms = new EnumMap<>(TimeMetric.class);
     private final ApplyTimes applyTimes = new ApplyTimes();
     private final ProtectionCounters protection = new ProtectionCounters(this::set);
     private final RejectCounters rejects;
@@ -33,9 +33,13 @@ public final class NodeCounters {
                 set(counter, NodeCounter.UNKNOWN);
             }
         }
-        for (int bucket = 0; bucket < buckets.length; bucket++) {
-            String bound = bucket == buckets.length - 1 ? "longer" : "to " + ApplyTimes.boundNs(bucket) + " ns";
-            buckets[bucket] = allocate(aeron, NodeCounter.APPLY_TIME, memberId, bucket, bound);
+        for (TimeMetric metric : TimeMetric.values()) {
+            Counter[] buckets = new Counter[TimeMetric.BUCKETS];
+            for (int bucket = 0; bucket < buckets.length; bucket++) {
+                String bound = bucket == buckets.length - 1 ? "longer" : "to " + metric.boundNs(bucket) + " ns";
+                buckets[bucket] = allocate(aeron, metric.buckets, memberId, bucket, bound);
+            }
+            histograms.put(metric, buckets);
         }
         rejects = new RejectCounters(aeron, memberId);
         set(NodeCounter.RULES_VERSION_KNOWN, MessageLimits.MAX_RULES_VERSION);
@@ -70,10 +74,15 @@ public final class NodeCounters {
         }
         set(NodeCounter.ACCESS_REFUSED, refused);
         set(NodeCounter.COMMANDS, applyTimes.messages());
-        set(NodeCounter.APPLY_TIME_SUM, applyTimes.sumNs());
         set(NodeCounter.APPLY_TIME_MAX, applyTimes.greatestNs());
+        publish(applyTimes);
+    }
+
+    void publish(TimeHistogram times) {
+        set(times.metric.sum, times.sumNs());
+        Counter[] buckets = histograms.get(times.metric);
         for (int bucket = 0; bucket < buckets.length; bucket++) {
-            buckets[bucket].setRelease(applyTimes.count(bucket));
+            buckets[bucket].setRelease(times.count(bucket));
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /** Makes threads that stay on a core of their own, with Linux' {@code /proc} and {@code taskset}. */
 public final class PinnedThreads {
     /** Threads of a node that are pinned: sender, receiver, archive, consensus module, service. */
-    static final int COUNT = 5;
+    public static final int COUNT = 5;
 
     private static final Path STATUS = Path.of("/proc/self/status");
     private static final String ALLOWED = "Cpus_allowed_list:";

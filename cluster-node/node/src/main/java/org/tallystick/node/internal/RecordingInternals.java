@@ -3,21 +3,24 @@ package org.tallystick.node.internal;
 import io.aeron.Image;
 import io.aeron.driver.DutyCycleTracker;
 import java.lang.reflect.Field;
+import java.util.function.LongConsumer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.NanoClock;
 
-/** The archive's active recordings, for a sync level per recording. Use it on the archive's thread. */
+/** The archive's active recordings, for a sync level and write times per recording. Use it on the archive's thread. */
 public final class RecordingInternals {
     private static final String CONDUCTOR = "io.aeron.archive.ArchiveConductor";
     private static final String SESSION = "io.aeron.archive.RecordingSession";
+    private static final String WRITER_CLASS = "io.aeron.archive.RecordingWriter";
 
     private static final Lookups LOOKUPS = new Lookups();
     private static final Field TRACKER = LOOKUPS.field(CONDUCTOR, "dutyCycleTracker", DutyCycleTracker.class);
     private static final Field SESSIONS = LOOKUPS.field(CONDUCTOR, "recordingSessionByIdMap", Long2ObjectHashMap.class);
     private static final Field IMAGE = LOOKUPS.field(SESSION, "image", Image.class);
     private static final Field WRITER = LOOKUPS.field(SESSION, "recordingWriter", Object.class);
-    private static final Field FORCE_WRITES =
-            LOOKUPS.field("io.aeron.archive.RecordingWriter", "forceWrites", boolean.class);
+    private static final Field FORCE_WRITES = LOOKUPS.field(WRITER_CLASS, "forceWrites", boolean.class);
+    private static final Field CLOCK = LOOKUPS.field(WRITER_CLASS, "nanoClock", NanoClock.class);
 
     public final TrackerSlot tracker;
 
@@ -40,5 +43,39 @@ public final class RecordingInternals {
             }
         }
         return isFound;
+    }
+
+    /** Reports the nanoseconds of each write and its sync, for the stream's present recordings. Repeat it to find new ones. */
+    public void timeWrites(int streamId, LongConsumer times) {
+        for (Object session : sessions.values()) {
+            Image image = Lookups.get(IMAGE, session);
+            Object writer = Lookups.get(WRITER, session);
+            NanoClock clock = Lookups.get(CLOCK, writer);
+            if (image.subscription().streamId() == streamId && !(clock instanceof Stopwatch)) {
+                Lookups.set(CLOCK, writer, new Stopwatch(times));
+            }
+        }
+    }
+
+    /** A writer reads its clock exactly twice for each block: before the write, and after the sync. */
+    private static final class Stopwatch implements NanoClock {
+        private final LongConsumer times;
+        private boolean isRunning;
+        private long lastNs;
+
+        Stopwatch(LongConsumer times) {
+            this.times = times;
+        }
+
+        @Override
+        public long nanoTime() {
+            long nowNs = System.nanoTime();
+            if (isRunning) {
+                times.accept(nowNs - lastNs);
+            }
+            isRunning = !isRunning;
+            lastNs = nowNs;
+            return nowNs;
+        }
     }
 }

@@ -10,6 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class CoreWatch implements AutoCloseable {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
+    private final CpuSampler sampler;
     private final Thread thread;
     private volatile boolean ownCore;
     private volatile long withheldNs;
@@ -18,7 +19,8 @@ public final class CoreWatch implements AutoCloseable {
     private volatile long runQueueNs;
 
     CoreWatch(CpuSampler sampler, int nodesOnHost) {
-        thread = new Thread(() -> watch(sampler, new OwnCoreRule(nodesOnHost)), "core-watch");
+        this.sampler = sampler;
+        thread = new Thread(() -> watch(new OwnCoreRule(nodesOnHost)), "core-watch");
         thread.setDaemon(true);
         thread.start();
     }
@@ -32,7 +34,12 @@ public final class CoreWatch implements AutoCloseable {
         return new CoreWatch(new CpuSampler(), nodesOnHost);
     }
 
-    private void watch(CpuSampler sampler, OwnCoreRule rule) {
+    /** Watches the caller instead. A pinned thread must not start a watch, whose thread would inherit its core. */
+    public void moveToThisThread() {
+        sampler.observeThisThread();
+    }
+
+    private void watch(OwnCoreRule rule) {
         try (sampler) {
             while (!Thread.currentThread().isInterrupted()) {
                 LockSupport.parkNanos(INTERVAL_NS);

@@ -3,13 +3,14 @@ package org.tallystick.node.machine;
 import java.nio.file.Path;
 import org.agrona.CloseHelper;
 
-/** Takes {@link CpuSample}s for this process and the thread that created the sampler. For one thread at a time. */
+/** Takes {@link CpuSample}s for this process and the thread that created the sampler. */
 public final class CpuSampler implements AutoCloseable {
     private final int jdkCpus = Runtime.getRuntime().availableProcessors();
     private final AllowedCpus cpus;
     private final ControlGroup[] groups;
-    private final KernelFile schedstat;
-    private final Increase runQueue = new Increase();
+    private final Path root;
+    private KernelFile schedstat;
+    private Increase runQueue;
     private long lastNs;
 
     /** Begins the first interval now, by {@link System#nanoTime}. */
@@ -20,13 +21,21 @@ public final class CpuSampler implements AutoCloseable {
     CpuSampler(Path root, long nowNs) {
         cpus = new AllowedCpus(root);
         groups = ControlGroup.ofProcess(root);
-        // The link is resolved on opening, so the file describes this thread whoever reads it.
-        schedstat = new KernelFile(root.resolve("proc/thread-self/schedstat"));
+        this.root = root;
+        observeThisThread();
         sample(nowNs);
     }
 
+    /** Makes the caller the observed thread. */
+    synchronized void observeThisThread() {
+        CloseHelper.close(schedstat);
+        // The link is resolved on opening, so the file describes this thread whoever reads it.
+        schedstat = new KernelFile(root.resolve("proc/thread-self/schedstat"));
+        runQueue = new Increase();
+    }
+
     /** Ends an interval and begins the next. */
-    public CpuSample sample(long nowNs) {
+    public synchronized CpuSample sample(long nowNs) {
         long elapsedNs = Math.max(1, nowNs - lastNs);
         lastNs = nowNs;
         cpus.sample();
@@ -48,7 +57,7 @@ public final class CpuSampler implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         CloseHelper.closeAll(cpus, schedstat);
         CloseHelper.closeAll(groups);
     }

@@ -5,9 +5,9 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.node.counters.ApplyTimes;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.NodeCounter;
+import org.tallystick.node.counters.TimeMetric;
 import org.tallystick.node.storage.DiskRoom;
 import org.tallystick.node.storage.ScrubNote;
 
@@ -33,7 +33,9 @@ record MetricsPage(int memberId, DiskRoom room) {
                 write(text, metric.text, metric.help, metric.value(values), 0);
             }
             writeRejects(values, text);
-            writeApplyTimes(values, text);
+            for (TimeMetric metric : TimeMetric.values()) {
+                writeTimes(metric, values, text);
+            }
             writeRecordings(values, text);
         }
         return text.toString();
@@ -81,19 +83,19 @@ record MetricsPage(int memberId, DiskRoom room) {
     }
 
     /** As Prometheus wants it, a bucket holds those before it, too. */
-    private static void writeApplyTimes(CounterValues values, PrometheusText text) {
-        long sumNs = values.get(NodeCounter.APPLY_TIME_SUM);
+    private static void writeTimes(TimeMetric metric, CounterValues values, PrometheusText text) {
+        long sumNs = values.get(metric.sum);
         if (sumNs == NodeCounter.UNKNOWN) {
             return;
         }
-        text.family("apply_time_seconds", "histogram", "Time of a message in the service; one in eight is timed.");
-        long[] counts = values.applyTimes();
+        text.family(metric.metric, "histogram", metric.help);
+        long[] counts = values.times(metric);
         long total = 0;
         for (int bucket = 0; bucket < counts.length; bucket++) {
             total += counts[bucket];
             String bound = bucket == counts.length - 1
                     ? "+Inf"
-                    : PrometheusText.plain(BigDecimal.valueOf(ApplyTimes.boundNs(bucket), NANO_DECIMALS));
+                    : PrometheusText.plain(BigDecimal.valueOf(metric.boundNs(bucket), NANO_DECIMALS));
             text.sample("_bucket", BigDecimal.valueOf(total), "le", bound);
         }
         text.sample("_sum", BigDecimal.valueOf(sumNs, NANO_DECIMALS));
