@@ -9,6 +9,7 @@ import picocli.CommandLine.Command;
         subcommands = {
             SuiteCommands.Quick.class,
             SuiteCommands.Full.class,
+            MachineBenchCommand.class,
             EngineCommands.Engine.class,
             EngineCommands.Memory.class,
             EngineCommands.Steps.class,
