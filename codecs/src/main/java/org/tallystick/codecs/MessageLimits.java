@@ -148,6 +148,9 @@ public final class MessageLimits {
     /** An attached session whose name begins with this gets a {@code ListedDirectory} when an instrument changes or an account closes. */
     public static final String FIX_GATEWAY_SESSION = "fixgw";
 
+    /** The connection of a session whose name begins with this is told when a rate limit delays its orders. */
+    public static final String BENCHMARK_SESSION = "tally-bench.";
+
     /** The first digits of an API token's hash, which name it. */
     public static final int TOKEN_ID_LENGTH = 12;
 

@@ -8,6 +8,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.codecs.entry.MessageRejectEncoder;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.Genesis;
@@ -273,12 +276,29 @@ final class Egress implements EgressSink {
 
     /** Sends what is ready and what was blocked; at the end of every firing of the timer. */
     void drainAll() {
+        sendRateNotices();
         backlogs.onTimer();
         turns.onTimer();
         turns.drain(TIMER_BUDGET);
         // Not within a transaction: Aeron may wait here, and drive the other parts of the node meanwhile.
         for (int i = 0; isLeading && i < overflowed.size(); i++) {
             cluster.closeClientSession(overflowed.get(i).connection.id());
+        }
+    }
+
+    /** Without the notice, a benchmark would report a rate limit as the speed of the exchange. */
+    private void sendRateNotices() {
+        Long connectionId;
+        while ((connectionId = gate.throttle().pollRateLimited()) != null) {
+            UnsafeBuffer notice =
+                    new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + MessageRejectEncoder.BLOCK_LENGTH]);
+            new MessageRejectEncoder()
+                    .wrapAndApplyHeader(notice, 0, new MessageHeaderEncoder())
+                    .clientSeq(MessageRejectEncoder.clientSeqNullValue())
+                    .sessionId(MessageRejectEncoder.sessionIdNullValue())
+                    .refTemplateId(MessageRejectEncoder.refTemplateIdNullValue())
+                    .reason(RejectReason.LIMIT_EXCEEDED);
+            onReply(connectionId, notice, 0, notice.capacity());
         }
     }
 

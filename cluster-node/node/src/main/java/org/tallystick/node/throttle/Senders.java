@@ -47,6 +47,9 @@ final class Senders {
         long closingSinceNs;
         /** Whether its client has sent a bundle or rows. Only then are its messages packed into one entry of the log. */
         boolean sendsBundles;
+
+        /** Whether it is a benchmark's, and has not been told of a rate limit yet. */
+        boolean wantsRateNotice;
         /** Messages that were taken of a bundle whose rest got back pressure. Aeron offers that bundle again. */
         int takenOfBundle;
 

@@ -307,12 +307,17 @@ public final class Throttle {
 
     /** Appends a queue's messages while the turn and the budgets last. False if the log takes no more. */
     private boolean serve(HeldMessages queue) {
-        boolean mayBundle = senders.connection(queue.connectionId).sendsBundles;
+        Connection connection = senders.connection(queue.connectionId);
+        boolean mayBundle = connection.sendsBundles;
         while (queue.allowance.deficit > 0 && queue.count() > 0) {
             ClientMessage message = queue.first(view);
             boolean isFree = isFree(message, senders.identify(queue.connectionId, message));
             int commands = isFree ? 1 : affordable(queue, message);
             if (commands == 0) {
+                if (connection.wantsRateNotice && message.isTrading()) {
+                    connection.wantsRateNotice = false;
+                    link.rateLimited.add(queue.connectionId);
+                }
                 break;
             }
             message.keepCommands(commands);

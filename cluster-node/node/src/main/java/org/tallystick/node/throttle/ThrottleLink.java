@@ -12,6 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.Genesis;
@@ -30,6 +31,7 @@ public final class ThrottleLink {
     final AtomicLong shed = new AtomicLong();
     final AtomicLong waiting = new AtomicLong();
     final AtomicLong window = new AtomicLong();
+    final Queue<Long> rateLimited = new ConcurrentLinkedQueue<>();
 
     /** Whether held messages have entered the log since {@link #takeWork}. */
     boolean hasReleased;
@@ -85,6 +87,14 @@ public final class ThrottleLink {
         onConnection(engine, connectionId);
         int participantId = engine.venue().sessions().get(sessionId).participantId();
         tell(senders -> senders.onAttached(sessionId, connectionId, participantId));
+        if (engine.venue().sessions().get(sessionId).name().startsWith(MessageLimits.BENCHMARK_SESSION)) {
+            tell(senders -> senders.connection(connectionId).wantsRateNotice = true);
+        }
+    }
+
+    /** The next connection of a benchmark whose orders a rate limit has delayed, or null. */
+    public Long pollRateLimited() {
+        return rateLimited.poll();
     }
 
     public void onDetached(int sessionId) {
