@@ -58,7 +58,7 @@ abstract class BenchmarkCommand extends TallyCommand {
     }
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws Exception {
         Benchmark benchmark = benchmark();
         BenchNotes notes = BenchNotes.begin(bench(), out);
         boolean isGood = run(benchmark, notes, out);

@@ -17,6 +17,8 @@ import org.tallystick.perf.cluster.SoakBenchmark;
 import org.tallystick.perf.cluster.ThroughputBenchmark;
 import org.tallystick.perf.cluster.Topology;
 import org.tallystick.perf.mix.MixChoice;
+import org.tallystick.perf.remote.RemoteBenchmark;
+import org.tallystick.perf.remote.RemoteTarget;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
 import org.tallystick.terminal.console.SharedOptions;
@@ -35,13 +37,15 @@ final class RigCommands {
                 "Each message is due at a time of its own, and its round trip lasts from then until the client has",
                 "the answer. An echo service on the same cluster takes turns with the exchange; the ratio of the two",
                 "is the cost of the exchange. A round does not count where the rate is missed, or a message is lost",
-                "or out of order."
+                "or out of order.",
+                RemoteCapableCommand.RUNNING_EXCHANGE
             },
             footer = {
                 "  tally bench rtt --nodes 3 --rate 10000 --out target/rtt",
-                "  tally bench rtt --nodes embedded --mix equity --rounds 9"
+                "  tally bench rtt --nodes embedded --mix equity --rounds 9",
+                "  tally bench rtt --members a:9000,b:9000,c:9000 --key bench.key --rate 2000"
             })
-    static final class Rtt extends BenchmarkCommand {
+    static final class Rtt extends RemoteCapableCommand {
         @Mixin
         private RigOptions options = new RigOptions(10_000, 5, 20, 5);
 
@@ -54,7 +58,12 @@ final class RigCommands {
         private boolean isWithoutFloor;
 
         @Override
-        Benchmark benchmark() {
+        Benchmark remote(RemoteTarget target) {
+            return RemoteBenchmark.rtt(target, options.remoteTerms());
+        }
+
+        @Override
+        Benchmark local() {
             return new RttBenchmark(against.addTo(options.terms(Topology.values())), !isWithoutFloor);
         }
     }
@@ -67,14 +76,16 @@ final class RigCommands {
                 "service on the same cluster takes turns with the exchange, and so does an echo that takes bundles,",
                 "without and with a recorded stream as long as the exchange's events.",
                 "With --durability memory,disk a second exchange takes part, which forces everything to the disk.",
-                "--rate has no effect."
+                "--rate has no effect.",
+                RemoteCapableCommand.RUNNING_EXCHANGE
             },
             footer = {
                 "  tally bench throughput --nodes 3 --recorder --out target/throughput",
                 "  tally bench throughput --nodes 1 --durability memory,disk --no-echo",
-                "  tally bench throughput --against ../tallystick-before"
+                "  tally bench throughput --against ../tallystick-before",
+                "  tally bench throughput --gateway tls://a:9880 --key bench.key --sessions 8"
             })
-    static final class Throughput extends BenchmarkCommand {
+    static final class Throughput extends RemoteCapableCommand {
         @Mixin
         private RigOptions options = new RigOptions(10_000, 5, 10, 3);
 
@@ -82,7 +93,13 @@ final class RigCommands {
         private AgainstOption against = new AgainstOption();
 
         @Override
-        Benchmark benchmark() {
+        Benchmark remote(RemoteTarget target) {
+            refuseRate();
+            return RemoteBenchmark.throughput(target, options.remoteTerms());
+        }
+
+        @Override
+        Benchmark local() {
             List<ClusterTerms> all = options.cluster.all(Topology.values());
             check(all.stream().map(ClusterTerms::topology).distinct().count() == 1, "--nodes must be one");
             List<Durability> levels = all.stream().map(ClusterTerms::durability).toList();
@@ -97,14 +114,16 @@ final class RigCommands {
             description = {
                 "Finds the highest rate that the exchange keeps up with.",
                 "Raises the rate from round to round until it is missed, for the exchange and the echo in turn. So",
-                "the last rate of each climb fails by design. --rate has no effect."
+                "the last rate of each climb fails by design. --rate has no effect.",
+                RemoteCapableCommand.RUNNING_EXCHANGE
             },
             exitCodeList = {"0:done, and the lowest rate was kept", "1:it was not, or the benchmark failed"},
             footer = {
                 "  tally bench knee --nodes 3 --out target/knee",
-                "  tally bench knee --nodes embedded --rates 10000,100000,300000,500000 --rounds 3"
+                "  tally bench knee --nodes embedded --rates 10000,100000,300000,500000 --rounds 3",
+                "  tally bench knee --cluster target/c3 --as BENCH"
             })
-    static final class Knee extends BenchmarkCommand {
+    static final class Knee extends RemoteCapableCommand {
         @Mixin
         private RigOptions options = new RigOptions(10_000, 3, 10, 2);
 
@@ -118,7 +137,14 @@ final class RigCommands {
         private List<Long> rates = new ArrayList<>();
 
         @Override
-        Benchmark benchmark() {
+        Benchmark remote(RemoteTarget target) {
+            refuseRate();
+            checkRising("--rates", rates);
+            return RemoteBenchmark.knee(target, options.remoteTerms(), rates);
+        }
+
+        @Override
+        Benchmark local() {
             checkRising("--rates", rates);
             return new KneeBenchmark(options.terms(Topology.values()), rates);
         }
@@ -295,6 +321,15 @@ final class RigCommands {
             cluster = new ClusterBenchCommands.ClusterBenchOptions(rate, rounds, Topology.THREE);
             this.seconds = seconds;
             this.warmUp = warmUp;
+        }
+
+        /** The terms for a running exchange, checked. */
+        RigTerms remoteTerms() {
+            check("orders".equals(mix.name()), "--mix: a running exchange gets only 'orders', which makes no trades");
+            check(
+                    sessions >= 1 && sessions <= RemoteTarget.MAX_SESSIONS,
+                    "--sessions must be 1 to " + RemoteTarget.MAX_SESSIONS + " with a running exchange");
+            return terms(Topology.values());
         }
 
         /** The terms, checked. */

@@ -108,9 +108,7 @@ final class Contest implements AutoCloseable {
         notes.remark(
                 "%s; mean length of a message %d bytes, of its reports %d, of its event frame %d",
                 terms.mix().describe(), sizes.messageBytes(), sizes.reportBytes(), sizes.eventBytes());
-        notes.remark(
-                "rounds of %.1f s, each after a warm-up of %.1f s; sessions on a connection: %,d",
-                terms.steady().toMillis() / 1e3, terms.warmUp().toMillis() / 1e3, terms.sessions());
+        notes.remark(terms.describeRounds());
     }
 
     /** Adds an exchange, and the echoes and the baseline that the terms ask for. */

@@ -9,15 +9,18 @@ import org.tallystick.perf.rig.OpenLoop;
 
 /** Climbs a ladder of rates until one is not kept: how round trips grow on the way, and how far it goes. */
 public record KneeBenchmark(RigTerms terms, List<Long> rates) implements Benchmark {
+    public static final String GREATEST_RATE = ": greatest rate that was kept";
+    public static final String END_OF_A_CLIMB =
+            "each climb ends with the first rate of which less than 99.5 % was answered, or anything lost";
+
     @Override
     public void run(Path folder, BenchNotes notes, Listener listener) throws IOException {
         try (Contest contest = new Contest(terms, folder, notes, listener)) {
             contest.describeLoad();
             contest.addAll();
-            contest.turns((entrant, round) -> notes.figure(entrant.name + ": greatest rate that was kept", "1/s")
-                    .add(climb(contest, entrant, round)));
-            notes.remark(
-                    "each climb ends with the first rate of which less than 99.5 % was answered, or anything lost");
+            contest.turns((entrant, round) ->
+                    notes.figure(entrant.name + GREATEST_RATE, "1/s").add(climb(contest, entrant, round)));
+            notes.remark(END_OF_A_CLIMB);
         }
     }
 

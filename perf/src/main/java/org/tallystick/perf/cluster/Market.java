@@ -4,7 +4,7 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.perf.mix.Mix;
 
 /** The market of a measured exchange, which outlives its clients. */
-final class Market {
+public final class Market {
     private static final long GREATEST_RING_BYTES = 8L << 20;
     private static final long LEAST_RING_BYTES = 64L << 10;
     /** Half of what the exchange has for all rings of reports. */
@@ -33,6 +33,11 @@ final class Market {
     Market(Mix mix, int sessions) {
         this.mix = mix;
         ringBytes = Math.max(LEAST_RING_BYTES, Math.min(GREATEST_RING_BYTES, ALL_RINGS_BYTES / sessions));
-        maxUnanswered = (int) Math.min(MAX_UNANSWERED, Long.highestOneBit(ringBytes / ANSWER_BYTES));
+        maxUnanswered = maxUnanswered(ringBytes);
+    }
+
+    /** The messages in flight whose reports fit into a ring of this size. */
+    public static int maxUnanswered(long ringBytes) {
+        return (int) Math.min(MAX_UNANSWERED, Long.highestOneBit(ringBytes / ANSWER_BYTES));
     }
 }

@@ -1,6 +1,7 @@
 package org.tallystick.perf.cluster;
 
 import java.time.Duration;
+import java.util.Locale;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
 import org.tallystick.perf.mix.MixChoice;
@@ -46,7 +47,17 @@ public record RigTerms(
                 other);
     }
 
-    Round round() {
+    /** A sentence for the conditions of a run. */
+    public String describeRounds() {
+        return String.format(
+                Locale.ROOT,
+                "rounds of %.1f s, each after a warm-up of %.1f s; sessions on a connection: %,d",
+                steady.toMillis() / 1e3,
+                warmUp.toMillis() / 1e3,
+                sessions);
+    }
+
+    public Round round() {
         return new Round(ratePerSecond, warmUp, steady, Round.GRACE, sessions);
     }
 }

@@ -17,6 +17,7 @@ import org.tallystick.perf.rig.Round;
 
 /** Round trips at a steady rate, from when each message was due, beside those of the echo and, unless embedded, the floor. */
 public record RttBenchmark(RigTerms terms, boolean hasFloor) implements Benchmark {
+    public static final String ANSWERED = ": answered a second";
     static final List<String> PERCENTILES = List.of("50", "99", "99.9");
     private static final long GREAT_RATE = 50_000;
 
@@ -49,8 +50,8 @@ public record RttBenchmark(RigTerms terms, boolean hasFloor) implements Benchmar
             }
             notes.series().stream()
                     .filter(each -> each.name().equals(BenchRun.EXCHANGE) && each.isGood())
-                    .forEach(each -> notes.figure(BenchRun.EXCHANGE + ": answered a second", "1/s")
-                            .add(each.achievedPerSecond()));
+                    .forEach(each ->
+                            notes.figure(BenchRun.EXCHANGE + ANSWERED, "1/s").add(each.achievedPerSecond()));
             if (terms.topology().isProcesses()) {
                 noteAllocation(contest, notes, listener);
             }

@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.node.Durability;
 import org.tallystick.perf.echo.EchoClient;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
 import org.tallystick.perf.rig.ClosedLoop;
+import org.tallystick.perf.rig.Peer;
 import org.tallystick.perf.rig.Round;
 import org.tallystick.perf.rig.RoundResult;
 
@@ -75,14 +77,21 @@ public record ThroughputBenchmark(RigTerms terms, boolean hasDisk) implements Be
     }
 
     static int findWindow(Entrant entrant, Round round) {
+        int greatest = entrant.deployment.processes().isEmpty() ? GREATEST_EMBEDDED_WINDOW : GREATEST_WINDOW;
+        return findWindow(entrant.peer(), entrant.idle(), round, greatest);
+    }
+
+    /** The smallest window, up to {@code greatest}, that gives nearly the highest rate. */
+    public static int findWindow(Peer peer, IdleStrategy idle, Round round, int greatest) {
         Duration length = round.steady().dividedBy(TRIALS_A_ROUND);
         // Filling the window must not count, or the greatest would always win.
         Round trial = round.lasting(length.dividedBy(4), length);
         NavigableMap<Integer, Double> rates = new TreeMap<>();
-        int greatest = entrant.deployment.processes().isEmpty() ? GREATEST_EMBEDDED_WINDOW : GREATEST_WINDOW;
         for (int i = 0; i < TRIALS; i++) {
-            for (int window = LEAST_WINDOW; window <= greatest; window *= 4) {
-                RoundResult result = ClosedLoop.run(entrant.peer(), entrant.idle(), trial, window);
+            int window = 0;
+            while (window < greatest) {
+                window = Math.min(greatest, Math.max(LEAST_WINDOW, 4 * window));
+                RoundResult result = ClosedLoop.run(peer, idle, trial, window);
                 rates.merge(window, result.achievedPerSecond(), Double::sum);
             }
         }

@@ -6,16 +6,16 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 
 /** New orders that rest on many prices; once the book has its depth, every second message cancels the oldest order. */
-final class RestingOrders extends OneBook {
+public final class RestingOrders extends OneBook {
     /** Orders that rest. */
-    static final int DEPTH = 1_000;
+    public static final int DEPTH = 1_000;
 
-    private static final int PRICES = 100;
+    public static final int PRICES = 100;
     private static final long BEST_BID = 100_000;
     private static final long SPREAD = 10;
 
     /** Prime to the number of prices, so that neighbours in time are no neighbours in price. */
-    private static final long STRIDE = 37;
+    public static final long STRIDE = 37;
 
     private static final long QUANTITY = 100;
 

@@ -185,6 +185,16 @@ public final class BenchNotes {
         }
     }
 
+    /** Drops the rounds so far, and deletes their files. */
+    public void discard() throws IOException {
+        for (BenchRun.Series each : series) {
+            for (String file : each.files()) {
+                Files.deleteIfExists(folder.resolve(file));
+            }
+        }
+        series.clear();
+    }
+
     /** Replaces the rounds by one that failed. */
     public void fail(long ratePerSecond, List<String> reasons) {
         series.clear();

@@ -1,0 +1,82 @@
+package org.tallystick.perf.remote;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.tallystick.perf.cluster.KneeBenchmark;
+import org.tallystick.perf.cluster.RigTerms;
+import org.tallystick.perf.cluster.RttBenchmark;
+import org.tallystick.perf.cluster.ThroughputBenchmark;
+import org.tallystick.perf.rig.BenchNotes;
+import org.tallystick.perf.rig.BenchRun;
+import org.tallystick.perf.rig.Benchmark;
+import org.tallystick.perf.rig.ClosedLoop;
+import org.tallystick.perf.rig.OpenLoop;
+import org.tallystick.perf.rig.Round;
+import org.tallystick.perf.rig.RoundResult;
+
+/** Measures the rounds of one run against a running exchange. */
+record RemoteRounds(
+        RemoteConnection connection,
+        RemotePeer peer,
+        RigTerms terms,
+        int maxInFlight,
+        BenchNotes notes,
+        Benchmark.Listener listener) {
+
+    void rtt() throws IOException {
+        for (int round = 1; round <= terms.rounds(); round++) {
+            RoundResult result = atRate(round, terms.ratePerSecond());
+            if (result.isGood()) {
+                notes.figure(BenchRun.EXCHANGE + RttBenchmark.ANSWERED, "1/s").add(result.achievedPerSecond());
+            }
+        }
+    }
+
+    void throughput() throws IOException {
+        Round fullLoad = terms.round().rate(0);
+        if (!terms.warmUp().isZero()) {
+            ClosedLoop.run(peer, connection.idle, fullLoad.lasting(Duration.ZERO, terms.warmUp()), maxInFlight);
+        }
+        int window = ThroughputBenchmark.findWindow(peer, connection.idle, fullLoad, maxInFlight);
+        notes.remark(
+                "%,d messages in flight; %s",
+                window, window < maxInFlight ? "more made almost no difference" : "more --sessions may raise the rate");
+        for (int round = 1; round <= terms.rounds(); round++) {
+            measure(round, () -> ClosedLoop.run(peer, connection.idle, fullLoad, window));
+        }
+    }
+
+    void knee(List<Long> rates) throws IOException {
+        for (int round = 1; round <= terms.rounds(); round++) {
+            long kept = 0;
+            for (long rate : rates) {
+                if (!atRate(round, rate).isGood()) {
+                    break;
+                }
+                kept = rate;
+            }
+            notes.figure(BenchRun.EXCHANGE + KneeBenchmark.GREATEST_RATE, "1/s").add(kept);
+        }
+        notes.remark(KneeBenchmark.END_OF_A_CLIMB);
+    }
+
+    private RoundResult atRate(int round, long rate) throws IOException {
+        return measure(
+                round, () -> OpenLoop.run(peer, connection.idle, terms.round().rate(rate)));
+    }
+
+    private RoundResult measure(int round, Supplier<RoundResult> loop) throws IOException {
+        listener.onProgress("measuring", "rounds", round - 1L, terms.rounds());
+        int failovers = connection.failovers();
+        RoundResult result = loop.get();
+        notes.round(BenchRun.EXCHANGE, round, result);
+        notes.sample();
+        peer.drain();
+        if (connection.failovers() > failovers) {
+            notes.remark("round %d includes a failover", round);
+        }
+        return result;
+    }
+}
