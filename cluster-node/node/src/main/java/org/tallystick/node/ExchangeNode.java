@@ -263,6 +263,9 @@ public final class ExchangeNode implements Agent {
             schedule.poll(nowNs);
             if (clock.isDue(nowNs)) {
                 parts.lookAtClock(nowNs);
+                if (scrubber != null) {
+                    scrubber.onCommands(commands(), nowNs);
+                }
             }
             int work = parts.run();
             if (config.threading().isOneThread()) {

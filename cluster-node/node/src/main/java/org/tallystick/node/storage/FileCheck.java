@@ -16,7 +16,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.tallystick.node.internal.DirectIo;
@@ -27,26 +26,38 @@ import org.tallystick.node.internal.DirectIo;
  */
 public final class FileCheck {
     /** A multiple of any file system's block size, and longer than any frame. */
-    private static final int BLOCK = 64 << 10;
+    static final int BLOCK = 64 << 10;
 
-    /** Short enough not to delay a forced write of the log. */
-    private static final int CHUNK = 8 * BLOCK;
+    /** The longest read. */
+    static final int CHUNK = 8 * BLOCK;
 
     /** A frame that a message continues after is as long as the MTU. */
     private static final int SHORTEST_FRAGMENT = 1024;
 
     private final Path folder;
-    private final IntConsumer onRead;
-    private final ByteBuffer chunk = ByteBuffer.allocateDirect(CHUNK + BLOCK).alignedSlice(BLOCK);
+    private final Pace pace;
+    private final ByteBuffer chunk =
+            ByteBuffer.allocateDirect(CHUNK + 3 * BLOCK).alignedSlice(BLOCK);
     private final MessageHeaderDecoder entry = new MessageHeaderDecoder();
     private long position;
     private boolean isInMessage;
     private EventChain events;
 
-    /** {@code onRead} takes the length of each read, and may wait. */
-    FileCheck(Path folder, IntConsumer onRead) {
+    /** Decides how fast it reads. */
+    @FunctionalInterface
+    interface Pace {
+        /** Takes the length of each read, and may wait. */
+        void onRead(int length);
+
+        /** A multiple of {@link FileCheck#BLOCK}, up to {@link FileCheck#CHUNK}. */
+        default int nextLength() {
+            return CHUNK;
+        }
+    }
+
+    FileCheck(Path folder, Pace pace) {
         this.folder = folder;
-        this.onRead = onRead;
+        this.pace = pace;
     }
 
     /** The first damage in each file of a node, found at full speed. */
@@ -81,13 +92,20 @@ public final class FileCheck {
         events = position == 0 ? EventChain.atStartOf(file.recording()) : new EventChain();
         try (FileChannel channel = open(file);
                 RecordingBytes bytes = new RecordingBytes(file.recording())) {
-            for (long readTo = position; position < file.to(); ) {
-                if (readTo < Math.min(file.to(), position + BLOCK)) {
-                    long begin = position & -BLOCK;
-                    int length = (int) Math.min(CHUNK, file.to() - begin + BLOCK - 1 & -BLOCK);
-                    fill(channel, begin - file.begin(), length);
+            long begin = position & -BLOCK;
+            chunk.limit(0);
+            for (long readTo = begin; position < file.to(); ) {
+                while (readTo < Math.min(file.to(), position + BLOCK)) {
+                    long checkedTo = position & -BLOCK;
+                    chunk.position((int) Math.min(chunk.limit(), checkedTo - begin))
+                            .compact();
+                    begin = checkedTo;
+                    readTo = Math.max(readTo, begin);
+                    int length = (int) Math.min(pace.nextLength(), file.to() - readTo + BLOCK - 1 & -BLOCK);
+                    readTo += length;
+                    fill(channel, begin - file.begin(), (int) (readTo - begin));
                     bytes.show(chunk, begin);
-                    readTo = begin + length;
+                    pace.onRead(length);
                 }
                 String wrong = wrongIn(file, bytes);
                 if (wrong != null) {
@@ -115,15 +133,15 @@ public final class FileCheck {
         return FileChannel.open(file.path());
     }
 
+    /** Reads what the chunk lacks of these bytes of the file. */
     private void fill(FileChannel channel, long offset, int length) throws IOException {
         long present = Math.min(length, channel.size() - offset);
-        chunk.clear().limit(length);
+        chunk.limit(length);
         int count = 1;
         while (count > 0 && chunk.position() < present) {
             count = channel.read(chunk, offset + chunk.position());
         }
         chunk.flip();
-        onRead.accept(length);
     }
 
     private String wrongIn(SettledFile file, RecordingBytes bytes) {

@@ -17,7 +17,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.codecs.HighWaterMark;
 
-/** Checks a running node's files again and again, on a thread of its own and at a bounded rate. It changes none of them. */
+/**
+ * Checks a running node's files again and again, on a thread of its own and at a bounded rate. It changes none of them. While
+ * the node applies commands, its reads are an eighth as long and no more frequent, so that an order never waits long for the
+ * disk or a core.
+ */
 public final class Scrubber implements AutoCloseable {
     /** Bytes per second. */
     public static final long DEFAULT_RATE = 16 << 20;
@@ -27,6 +31,9 @@ public final class Scrubber implements AutoCloseable {
 
     /** The ratio of a pause to the read before it, so that an idle node stays idle. */
     private static final int REST_FACTOR = 10;
+
+    /** For so long after a command, the node counts as trading. */
+    private static final long TRADING_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final int MAX_DAMAGES = 100;
     private static final Pattern FAILED_REPLAY = Pattern.compile(
@@ -44,6 +51,13 @@ public final class Scrubber implements AutoCloseable {
     private final Map<FilePlace, Long> changedMs = new HashMap<>();
 
     private final Thread thread = new Thread(this::run, "exchange-scrub");
+
+    /** By recording, how far it was settled when the pass began. A pass must end even if the node writes faster than it reads. */
+    private final Map<Long, Long> passLimits = new HashMap<>();
+
+    private long commands;
+    private volatile long tradingUntilNs = System.nanoTime();
+    private boolean isRoutine;
     private long readingNs;
     private int failures;
     private volatile boolean isClosed;
@@ -53,7 +67,7 @@ public final class Scrubber implements AutoCloseable {
         this.folder = folder;
         this.rate = rate;
         this.warn = warn;
-        this.check = new FileCheck(folder, this::pace);
+        this.check = new FileCheck(folder, new Yielding());
         this.note = ScrubNote.read(folder);
         HighWaterMark mark = HighWaterMarkFile.read(folder, false).mark();
         this.startEventPosition = mark == null ? 0 : mark.eventPosition();
@@ -62,6 +76,14 @@ public final class Scrubber implements AutoCloseable {
 
     public void start() {
         thread.start();
+    }
+
+    /** Takes the number of commands that the node has applied, at least once a second. For one thread. */
+    public void onCommands(long count, long nowNs) {
+        if (count != commands) {
+            commands = count;
+            tradingUntilNs = nowNs + TRADING_NS;
+        }
     }
 
     /** If a replay has failed on a file, that is checked next. A client can provoke such an error, so it proves nothing. */
@@ -114,7 +136,7 @@ public final class Scrubber implements AutoCloseable {
                 record(place, null);
             } else if (!Objects.equals(
                     changedMs.get(place), file.path().toFile().lastModified())) {
-                check(file);
+                check(file, false);
             }
         }
     }
@@ -125,17 +147,18 @@ public final class Scrubber implements AutoCloseable {
                 ? null
                 : SettledFile.at(SettledFile.firstOfEach(folder), place);
         if (file != null) {
-            check(file);
+            check(file, false);
         }
     }
 
     /** Checks one file; false at the end of a pass. */
     boolean checkNext() throws IOException {
-        SettledFile file = SettledFile.atOrAfter(SettledFile.firstOfEach(folder), note.next);
+        SettledFile file = nextOfPass();
         if (file == null) {
             note.passedSeconds = Instant.now().getEpochSecond();
+            passLimits.clear();
         } else {
-            check(file);
+            check(file, true);
             readingNs += durationNs(file.to() - file.from());
         }
         note.next = file == null ? FilePlace.FIRST : file.next();
@@ -146,7 +169,21 @@ public final class Scrubber implements AutoCloseable {
         return file != null;
     }
 
-    private void check(SettledFile file) throws IOException {
+    private SettledFile nextOfPass() {
+        List<SettledFile> firsts = SettledFile.firstOfEach(folder);
+        if (passLimits.isEmpty()) {
+            firsts.forEach(first -> passLimits.put(first.recording().id(), first.limit()));
+        }
+        SettledFile file = SettledFile.atOrAfter(firsts, note.next);
+        while (file != null
+                && file.from() >= passLimits.getOrDefault(file.recording().id(), 0L)) {
+            file = SettledFile.atOrAfter(firsts, new FilePlace(file.recording().id() + 1, 0));
+        }
+        return file;
+    }
+
+    private void check(SettledFile file, boolean isOfPass) throws IOException {
+        isRoutine = isOfPass;
         long changed = file.path().toFile().lastModified();
         // Until the high-water mark moves, the node may still be regenerating events that it lost.
         if (file.kind() != SettledFile.Kind.EVENTS || file.limit() > startEventPosition) {
@@ -175,10 +212,22 @@ public final class Scrubber implements AutoCloseable {
         return TimeUnit.SECONDS.toNanos(bytes) / (rate == 0 ? DEFAULT_RATE : rate);
     }
 
-    private void pace(int bytes) {
-        sleep(durationNs(bytes));
-        if (isClosed) {
-            throw new CancellationException();
+    /** A file that is suspected or was repaired does not wait for trading. */
+    private final class Yielding implements FileCheck.Pace {
+        private boolean yields;
+
+        @Override
+        public int nextLength() {
+            yields = isRoutine && suspects.isEmpty() && tradingUntilNs - System.nanoTime() > 0;
+            return yields ? FileCheck.BLOCK : FileCheck.CHUNK;
+        }
+
+        @Override
+        public void onRead(int length) {
+            sleep(durationNs(yields ? FileCheck.CHUNK : length));
+            if (isClosed) {
+                throw new CancellationException();
+            }
         }
     }
 

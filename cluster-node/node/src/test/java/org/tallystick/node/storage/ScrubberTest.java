@@ -168,6 +168,33 @@ final class ScrubberTest {
     }
 
     @Test
+    void shouldSlowDownWhileTheNodeTradesAndStillFindDamage() throws IOException {
+        StoredRecording.flip(log, node.mark().logPosition() - 1, 0);
+        Scrubber scrubber = new Scrubber(node.path, 80 * log.stopPosition(), said::add);
+        long beganNs = System.nanoTime();
+        scrubber.onCommands(1, beganNs + TimeUnit.HOURS.toNanos(1));
+
+        ScrubNote note = pass(scrubber);
+
+        assertTrue(System.nanoTime() - beganNs >= TimeUnit.MILLISECONDS.toNanos(100));
+        assertEquals(1, note.damagedFiles(), said::toString);
+        assertTrue(note.passedSeconds() > 0);
+    }
+
+    @Test
+    void shouldLeaveNewFilesToTheNextPass() throws IOException {
+        Scrubber scrubber = scrubber();
+        assertTrue(scrubber.checkNext());
+        try (TestNode running = TestNode.start(config(node.path))) {
+            running.join().bid(5_001, 3_000);
+        }
+        StoredRecording.flip(node.log(), log.segmentEnd(log.stopPosition()) + 40, 0);
+
+        assertEquals(0, pass(scrubber).damagedFiles());
+        assertEquals(1, pass(scrubber).damagedFiles());
+    }
+
+    @Test
     void shouldDeleteAtTheStartWhatAKilledPurgeHasLeft() throws IOException {
         byte[] first = Files.readAllBytes(log.segment(0));
         node.purge(log, FILE);
