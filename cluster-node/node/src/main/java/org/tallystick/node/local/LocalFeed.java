@@ -31,7 +31,10 @@ public final class LocalFeed {
     private static final String SETTINGS = "feed.properties";
     private static final String HEAP = "heap";
     private static final String KEEP = "keep";
-    private static final List<String> FLAGS = List.of("-Xms32m", "-XX:+ExitOnOutOfMemoryError");
+
+    /** The arrays of a snapshot die young. In the old generation, they would cause a full collection every few snapshots. */
+    private static final List<String> FLAGS = List.of("-XX:PretenureSizeThreshold=0", "-XX:+ExitOnOutOfMemoryError");
+
     private static final Duration WITHOUT_NODES = Duration.ofMinutes(1);
 
     /** All that it has follows from the events, so a kill after this time loses nothing. */

@@ -23,6 +23,9 @@ final class NodeProcess {
     /** Longer than any command line of a node. */
     private static final int MAX_COMMAND_LENGTH = 1 << 17;
 
+    /** Tried first, because a feed process reads command lines twice a second, and pauses to collect the garbage. */
+    private static final int USUAL_COMMAND_LENGTH = 1 << 12;
+
     /** As the system calls them: dead, or not there. */
     private static final String ENDED_STATES = "ZX?";
 
@@ -245,9 +248,16 @@ final class NodeProcess {
 
     /** In several reads, the first could be of one program and the others of the next. */
     private static String readAtOnce(Path file) throws IOException {
-        byte[] bytes = new byte[MAX_COMMAND_LENGTH];
+        return readAtOnce(file, USUAL_COMMAND_LENGTH);
+    }
+
+    private static String readAtOnce(Path file, int capacity) throws IOException {
+        byte[] bytes = new byte[capacity];
         try (InputStream in = Files.newInputStream(file)) {
-            return new String(bytes, 0, Math.max(0, in.read(bytes)), StandardCharsets.UTF_8);
+            int length = Math.max(0, in.read(bytes));
+            return length == capacity && capacity < MAX_COMMAND_LENGTH
+                    ? readAtOnce(file, MAX_COMMAND_LENGTH)
+                    : new String(bytes, 0, length, StandardCharsets.UTF_8);
         }
     }
 

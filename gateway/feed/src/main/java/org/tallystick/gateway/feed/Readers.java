@@ -114,6 +114,9 @@ final class Readers implements AutoCloseable {
     }
 
     private void closeSlow() {
+        if (admitted.isEmpty()) {
+            return;
+        }
         long nowNs = System.nanoTime();
         admitted.stream().filter(session -> session.isOverdue(nowNs)).forEach(ReaderSession::close);
         List<ReaderSession> open = new ArrayList<>(admitted);
