@@ -1,5 +1,8 @@
 package org.tallystick.client.market;
 
+import static org.tallystick.codecs.internal.LittleEndian.putInt;
+import static org.tallystick.codecs.internal.LittleEndian.putLong;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -54,6 +57,11 @@ public final class DropCopy {
     private record Subscriber(DropCopyListener listener, String participant, int id, long fromReportSeq) {
         Subscriber(DropCopyListener listener, String participant, long fromReportSeq) {
             this(listener, participant, 0, fromReportSeq);
+        }
+
+        @SuppressWarnings("PMD.CompareObjectsWithEquals") // Listeners are told apart by identity.
+        boolean takesAllAs(DropCopyListener receiver) {
+            return listener == receiver && participant == null && id == 0;
         }
     }
 
@@ -259,12 +267,16 @@ public final class DropCopy {
             case AlertCancelledDecoder.TEMPLATE_ID -> onAlert(AlertStatus.CANCELLED, event, offset);
             case AlertTriggeredDecoder.TEMPLATE_ID -> onAlert(AlertStatus.TRIGGERED, event, offset);
             default -> {
-                if (OrderView.isIn(templateId)
-                        && begin(view.of(templateId, event, offset).sessionId())) {
-                    execution.ofOrder(templateId, event, offset);
-                    tellExecution();
-                }
+                // No report, or that of onOrder or onFill.
             }
+        }
+    }
+
+    /** Takes an event that has the state of an order. */
+    void onOrder(int templateId, DirectBuffer event, int offset) {
+        if (begin(view.of(templateId, event, offset).sessionId())) {
+            execution.ofOrder(templateId, event, offset);
+            tellExecution();
         }
     }
 
@@ -360,6 +372,11 @@ public final class DropCopy {
     private boolean address(int session, int participant, long reportSeq) {
         sessionId = session;
         participantId = participant;
+        if (subscribers.size() == 1
+                && receivers.size() == 1
+                && subscribers.get(0).takesAllAs(receivers.get(0))) {
+            return true;
+        }
         receivers.clear();
         for (int i = 0; i < subscribers.size(); i++) {
             Subscriber each = subscribers.get(i);
@@ -374,11 +391,17 @@ public final class DropCopy {
 
     private void stamp(ReportHeaderEncoder report) {
         boolean isCause = sessionId != 0 && sessionId == transaction.causeSessionId();
-        report.reportSeq(lastReportSeq(participantId))
-                .clientSeq(isCause ? transaction.causeClientSeq() : ReportHeaderEncoder.clientSeqNullValue())
-                .logPosition(transaction.logPosition())
-                .transactTime(transaction.engineTime())
-                .sessionId(sessionId);
+        long reportSeq = lastReportSeq(participantId);
+        long clientSeq = isCause ? transaction.causeClientSeq() : ReportHeaderEncoder.clientSeqNullValue();
+        long logPosition = transaction.logPosition();
+        long transactTime = transaction.engineTime();
+        // Each report begins its array, and this header begins the report's block.
+        byte[] bytes = report.buffer().byteArray();
+        putLong(bytes, BLOCK + ReportHeaderEncoder.reportSeqEncodingOffset(), reportSeq);
+        putLong(bytes, BLOCK + ReportHeaderEncoder.clientSeqEncodingOffset(), clientSeq);
+        putLong(bytes, BLOCK + ReportHeaderEncoder.logPositionEncodingOffset(), logPosition);
+        putLong(bytes, BLOCK + ReportHeaderEncoder.transactTimeEncodingOffset(), transactTime);
+        putInt(bytes, BLOCK + ReportHeaderEncoder.sessionIdEncodingOffset(), sessionId);
     }
 
     private void tellExecution() {

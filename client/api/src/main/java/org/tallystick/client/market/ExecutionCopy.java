@@ -1,5 +1,8 @@
 package org.tallystick.client.market;
 
+import static org.tallystick.codecs.internal.LittleEndian.putInt;
+import static org.tallystick.codecs.internal.LittleEndian.putLong;
+
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -57,6 +60,7 @@ final class ExecutionCopy {
     private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ExecutionReportEncoder report = new ExecutionReportEncoder().wrapAndApplyHeader(buffer, 0, header);
+    private final ReportHeaderEncoder reportHeader = report.header();
     private final ExecutionReportDecoder decoder = new ExecutionReportDecoder();
     private final byte[] text = new byte[ExecutionReportEncoder.origClOrdTextLength()];
 
@@ -90,7 +94,7 @@ final class ExecutionCopy {
     }
 
     ReportHeaderEncoder header() {
-        return report.header();
+        return reportHeader;
     }
 
     ExecutionReportDecoder decoder() {
@@ -108,9 +112,9 @@ final class ExecutionCopy {
         if (!tagged.read(event, offset, 0).isEmpty()) {
             append(tagged);
         }
-        report.orderId(order.orderId()).clOrdId(order.clOrdId()).price(order.price());
-        report.accountId(order.accountId()).instrumentId(order.instrumentId());
-        report.side(order.side()).ordType(order.ordType()).timeInForce(order.timeInForce());
+        identify(order.orderId(), order.clOrdId(), order.price(), order.accountId(), order.instrumentId());
+        // Decoding an enumeration takes a branch that the CPU cannot predict.
+        classify(order.sideRaw(), order.ordTypeRaw(), order.timeInForceRaw());
         switch (templateId) {
             case OrderReplacedDecoder.TEMPLATE_ID -> {
                 long previous =
@@ -147,9 +151,8 @@ final class ExecutionCopy {
     /** Of one side of a trade, whose order stands as the trade left it. */
     void ofFill(TradeDecoder trade, ReplicaOrder order) {
         begin(order.terms(), order.leavesQty, order.cumQty, order.flags);
-        report.orderId(order.orderId).clOrdId(order.clOrdId).price(order.price);
-        report.accountId(order.accountId).instrumentId(trade.instrumentId());
-        report.side(order.side).ordType(order.ordType).timeInForce(order.timeInForce);
+        identify(order.orderId, order.clOrdId, order.price, order.accountId, trade.instrumentId());
+        classify(order.side.value(), order.ordType.value(), order.timeInForce.value());
         report.execType(ExecType.TRADE).tradeId(trade.tradeId()).aggressor(trade.aggressor());
         report.lastPx(trade.price()).lastQty(trade.quantity());
         if (trade.selfTrade() == 1) {
@@ -182,15 +185,32 @@ final class ExecutionCopy {
     }
 
     private void begin(OrderTermsDecoder terms, long leavesQty, long cumQty, int flags) {
-        buffer.putBytes(0, blank);
-        state(0, TERMS);
+        System.arraycopy(blank, 0, bytes, 0, blank.length);
+        version = 0;
+        blockLength = TERMS;
         if (terms != null) {
             extend();
             buffer.putBytes(BLOCK + TERMS, terms.buffer(), terms.offset(), OrderTermsDecoder.ENCODED_LENGTH);
         }
-        buffer.putByte(report.flags().offset(), (byte) flags);
-        report.orderQty(leavesQty + cumQty).leavesQty(leavesQty).cumQty(cumQty);
+        bytes[BLOCK + ExecutionReportEncoder.flagsEncodingOffset()] = (byte) flags;
+        putLong(bytes, BLOCK + ExecutionReportEncoder.orderQtyEncodingOffset(), leavesQty + cumQty);
+        putLong(bytes, BLOCK + ExecutionReportEncoder.leavesQtyEncodingOffset(), leavesQty);
+        putLong(bytes, BLOCK + ExecutionReportEncoder.cumQtyEncodingOffset(), cumQty);
         report.ordStatus(leavesQty == 0 ? OrdStatus.FILLED : cumQty == 0 ? OrdStatus.NEW : OrdStatus.PARTIALLY_FILLED);
+    }
+
+    private void identify(long orderId, long clOrdId, long price, int accountId, int instrumentId) {
+        putLong(bytes, BLOCK + ExecutionReportEncoder.orderIdEncodingOffset(), orderId);
+        putLong(bytes, BLOCK + ExecutionReportEncoder.clOrdIdEncodingOffset(), clOrdId);
+        putLong(bytes, BLOCK + ExecutionReportEncoder.priceEncodingOffset(), price);
+        putInt(bytes, BLOCK + ExecutionReportEncoder.accountIdEncodingOffset(), accountId);
+        putInt(bytes, BLOCK + ExecutionReportEncoder.instrumentIdEncodingOffset(), instrumentId);
+    }
+
+    private void classify(byte side, byte ordType, byte timeInForce) {
+        bytes[BLOCK + ExecutionReportEncoder.sideEncodingOffset()] = side;
+        bytes[BLOCK + ExecutionReportEncoder.ordTypeEncodingOffset()] = ordType;
+        bytes[BLOCK + ExecutionReportEncoder.timeInForceEncodingOffset()] = timeInForce;
     }
 
     private void extend() {

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
@@ -29,6 +28,7 @@ import org.tallystick.codecs.events.ReferencePriceSetDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.schema.OrderView;
 import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
@@ -45,7 +45,7 @@ final class FeedState implements EventHandler {
     final UnsafeBuffer firstFrame = new UnsafeBuffer(new byte[FrameHeaderDecoder.BLOCK_LENGTH]);
     final FrameHeaderDecoder transaction = new FrameHeaderDecoder()
             .wrap(firstFrame, 0, FrameHeaderDecoder.BLOCK_LENGTH, FrameHeaderDecoder.SCHEMA_VERSION);
-    private final ExpandableArrayBuffer waiting = new ExpandableArrayBuffer();
+    private final UnsafeBuffer waiting = new UnsafeBuffer(new byte[0]);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final InstrumentDefinedDecoder instrument = new InstrumentDefinedDecoder();
     private final PhaseChangedDecoder phase = new PhaseChangedDecoder();
@@ -205,6 +205,9 @@ final class FeedState implements EventHandler {
             throw new EventStreamException("the feed got event " + eventSeq + " instead of " + expected
                     + "; it needs all events of all topics");
         }
+        if (PREFIX + length > waiting.capacity() - waitingBytes) {
+            waiting.wrap(Arrays.copyOf(waiting.byteArray(), waitingBytes + waitingBytes / 2 + PREFIX + length));
+        }
         waiting.putInt(waitingBytes, length);
         waiting.putInt(waitingBytes + Integer.BYTES, topic);
         waiting.putBytes(waitingBytes + PREFIX, buffer, offset, length);
@@ -296,10 +299,19 @@ final class FeedState implements EventHandler {
         int templateId = header.wrap(buffer, offset).templateId();
         market.seq = seq;
         market.onTime(timeNs);
+        if (OrderView.isIn(templateId)) {
+            market.onEvent(templateId, buffer, offset);
+            dropCopy.onOrder(templateId, buffer, offset);
+            return templateId;
+        }
         if (templateId == TradeDecoder.TEMPLATE_ID) {
             applyTrade(buffer, offset);
             return templateId;
         }
+        return applyOther(templateId, buffer, offset, length);
+    }
+
+    private int applyOther(int templateId, DirectBuffer buffer, int offset, int length) {
         if (Names.isChange(templateId)) {
             applyChange(templateId, buffer, offset);
             return templateId;

@@ -122,6 +122,19 @@ public final class KeptEvents {
         if (orders != null) {
             orders.onEvent(seq, topic, templateId, buffer, offset, length);
         }
+        if (!ReaderState.isOfOrders(templateId)) {
+            keep(frame, seq, topic, templateId, buffer, offset, length);
+        }
+    }
+
+    private void keep(
+            FrameHeaderDecoder frame,
+            long seq,
+            int topic,
+            int templateId,
+            DirectBuffer buffer,
+            int offset,
+            int length) {
         if (templateId == CalendarSetDecoder.TEMPLATE_ID) {
             calendars.onSet(new CalendarSetDecoder().wrapAndApplyHeader(buffer, offset, header), frame.engineTime());
         }
@@ -294,7 +307,7 @@ public final class KeptEvents {
      * @return them, valid until the state takes an event; null where they were taken before
      */
     public KeptOrders takeOrders() {
-        KeptOrders taken = orders;
+        KeptOrders taken = orders == null ? null : orders.detach();
         orders = null;
         return taken;
     }

@@ -7,13 +7,15 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
-import org.agrona.collections.Long2LongHashMap;
+import org.agrona.collections.Long2LongCounterMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.OrderAcceptedDecoder;
 import org.tallystick.codecs.events.OrderRejectedDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
 import org.tallystick.codecs.events.ParticipantClosedDecoder;
@@ -29,9 +31,12 @@ public final class KeptOrders {
     /** Of an order with more trades, only these first ones and the last one are kept. */
     public static final int FIRST_TRADES = 64;
 
+    private static final Live UNCHANGED = new Live();
+
     private final FeedState state;
-    private final Long2ObjectHashMap<Live> byId = new Long2ObjectHashMap<>();
-    private final Long2LongHashMap counts = new Long2LongHashMap(0);
+    private final KeptSlots slots = new KeptSlots();
+    private final Long2ObjectHashMap<Live> detached = new Long2ObjectHashMap<>();
+    private final Long2LongCounterMap counts = new Long2LongCounterMap(0);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final OrderView view = new OrderView();
     private final TradeDecoder trade = new TradeDecoder();
@@ -59,8 +64,8 @@ public final class KeptOrders {
             List<KeptEvent> firstTrades,
             List<Long> bustedIds) {}
 
-    /** What most orders never have is null. */
-    private static final class Live {
+    /** What most orders never have; each part may be null. Without an entry, the order's slot has its acceptance. */
+    static final class Live {
         private KeptEvent entry;
         private KeptEvent change;
         private Trades trades;
@@ -94,8 +99,8 @@ public final class KeptOrders {
             onFill(trade.sell(), event);
         } else if (templateId == TradeBustedDecoder.TEMPLATE_ID) {
             TradeBustedDecoder bust = new TradeBustedDecoder().wrapAndApplyHeader(buffer, offset, header);
-            onBust(byId.get(bust.buyOrderId()), bust.tradeId());
-            onBust(byId.get(bust.sellOrderId()), bust.tradeId());
+            onBust(state.market.order(bust.buyOrderId()), bust.tradeId());
+            onBust(state.market.order(bust.sellOrderId()), bust.tradeId());
         } else if (templateId == OrderRejectedDecoder.TEMPLATE_ID) {
             int sessionId = rejected.wrapAndApplyHeader(buffer, offset, header).sessionId();
             count(state.names.session(sessionId));
@@ -104,27 +109,42 @@ public final class KeptOrders {
         } else if (OrderView.isIn(templateId)) {
             OrderStateDecoder order = view.of(templateId, buffer, offset);
             count(order.accountId());
-            if (state.market.order(order.orderId()) == null) {
-                byId.remove(order.orderId());
-            } else {
-                onChange(order.orderId(), new KeptEvent(state.transaction, seq, topic, buffer, offset, length));
+            ReplicaOrder live = state.market.order(order.orderId());
+            if (templateId == OrderAcceptedDecoder.TEMPLATE_ID) {
+                onAccepted(live, seq, topic, buffer, offset, length);
+            } else if (live != null) {
+                onChange(open(live), new KeptEvent(state.transaction, seq, topic, buffer, offset, length));
             }
         }
     }
 
-    private static void onBust(Live live, long tradeId) {
+    private void onAccepted(ReplicaOrder order, long seq, int topic, DirectBuffer buffer, int offset, int length) {
+        if (length > KeptSlots.MAX_EVENT_LENGTH) {
+            open(order).entry = new KeptEvent(state.transaction, seq, topic, buffer, offset, length);
+            return;
+        }
+        if (order.keptSlot == KeptSlots.NONE) {
+            order.keptSlot = slots.allocate();
+        }
+        slots.put(order.keptSlot, state.transaction, seq, topic, buffer, offset, length);
+    }
+
+    private static Live open(ReplicaOrder order) {
+        if (order.kept == null) {
+            order.kept = new Live();
+        }
+        return order.kept;
+    }
+
+    private static void onBust(ReplicaOrder order, long tradeId) {
+        Live live = order == null ? null : order.kept;
         if (live != null && live.trades != null && tradeId <= live.trades.firstUpToId) {
             live.trades.bustedIds.add(tradeId);
         }
     }
 
-    private void onChange(long orderId, KeptEvent event) {
-        Live live = byId.computeIfAbsent(orderId, id -> new Live());
-        if (live.entry == null) {
-            live.entry = event;
-        } else {
-            live.change = event;
-        }
+    private static void onChange(Live live, KeptEvent event) {
+        live.change = event;
         if (live.trades != null) {
             live.trades.last = null;
         }
@@ -133,10 +153,9 @@ public final class KeptOrders {
     private void onFill(TradeSideDecoder side, KeptEvent event) {
         count(side.accountId());
         if (side.leavesQty() == 0) {
-            byId.remove(side.orderId());
             return;
         }
-        Live live = byId.get(side.orderId());
+        Live live = open(state.market.order(side.orderId()));
         if (live.trades == null) {
             live.trades = new Trades();
         }
@@ -155,7 +174,7 @@ public final class KeptOrders {
 
     private void count(Name accountOrSession) {
         long participantId = accountOrSession.participantId();
-        counts.put(participantId, counts.get(participantId) + 1);
+        counts.incrementAndGet(participantId);
     }
 
     /**
@@ -174,15 +193,17 @@ public final class KeptOrders {
      * @param visitor takes each
      */
     public void forEach(Consumer<Order> visitor) {
-        for (long orderId : ids()) {
-            Live live = byId.get(orderId);
+        for (long orderId : state.market.orderIds()) {
+            ReplicaOrder order = state.market.order(orderId);
+            Live live = detached.getOrDefault(orderId, UNCHANGED);
+            KeptEvent entry = live.entry == null ? slots.get(order.keptSlot) : live.entry;
             Trades trades = live.trades == null ? new Trades() : live.trades;
-            KeptEvent change = live.change == null ? live.entry : live.change;
+            KeptEvent change = live.change == null ? entry : live.change;
             visitor.accept(new Order(
-                    live.entry,
+                    entry,
                     change,
                     trades.last == null ? change : trades.last,
-                    state.market.order(orderId).entryId,
+                    order.entryId,
                     trades.notional.toBigInteger(),
                     trades.count,
                     List.copyOf(trades.first),
@@ -190,36 +211,55 @@ public final class KeptOrders {
         }
     }
 
-    private long[] ids() {
-        return byId.keySet().stream().mapToLong(Long::longValue).sorted().toArray();
+    /** Takes the events from the market's orders, so that they are freed with this object. */
+    KeptOrders detach() {
+        for (long orderId : state.market.orderIds()) {
+            ReplicaOrder order = state.market.order(orderId);
+            if (order.kept != null) {
+                detached.put(orderId, order.kept);
+                order.kept = null;
+            }
+        }
+        return this;
     }
 
     void write(DataOutput out) throws IOException {
         out.writeInt(counts.size());
-        for (long participantId : new TreeSet<>(counts.keySet())) {
+        Set<Long> participantIds = new TreeSet<>();
+        counts.forEach((id, count) -> participantIds.add(id));
+        for (long participantId : participantIds) {
             out.writeLong(participantId);
             out.writeLong(counts.get(participantId));
         }
-        out.writeInt(byId.size());
-        for (long orderId : ids()) {
-            Live live = byId.get(orderId);
-            out.writeLong(orderId);
+        long[] orderIds = state.market.orderIds();
+        out.writeInt(orderIds.length);
+        for (long orderId : orderIds) {
+            write(out, state.market.order(orderId));
+        }
+    }
+
+    private void write(DataOutput out, ReplicaOrder order) throws IOException {
+        Live live = order.kept == null ? UNCHANGED : order.kept;
+        out.writeLong(order.orderId);
+        if (live.entry == null) {
+            slots.write(order.keptSlot, out);
+        } else {
             live.entry.write(out);
-            writeOptional(out, live.change);
-            out.writeLong(live.trades == null ? 0 : live.trades.count);
-            if (live.trades != null) {
-                for (long word : live.trades.notional.words) {
-                    out.writeLong(word);
-                }
-                out.writeLong(live.trades.firstUpToId);
-                out.writeInt(live.trades.bustedIds.size());
-                for (long tradeId : live.trades.bustedIds) {
-                    out.writeLong(tradeId);
-                }
-                writeOptional(out, live.trades.last);
-                for (KeptEvent event : live.trades.first) {
-                    event.write(out);
-                }
+        }
+        writeOptional(out, live.change);
+        out.writeLong(live.trades == null ? 0 : live.trades.count);
+        if (live.trades != null) {
+            for (long word : live.trades.notional.words) {
+                out.writeLong(word);
+            }
+            out.writeLong(live.trades.firstUpToId);
+            out.writeInt(live.trades.bustedIds.size());
+            for (long tradeId : live.trades.bustedIds) {
+                out.writeLong(tradeId);
+            }
+            writeOptional(out, live.trades.last);
+            for (KeptEvent event : live.trades.first) {
+                event.write(out);
             }
         }
     }
@@ -236,8 +276,7 @@ public final class KeptOrders {
             counts.put(in.getLong(), in.getLong());
         }
         for (int left = in.getInt(); left > 0; left--) {
-            Live live = new Live();
-            byId.put(in.getLong(), live);
+            Live live = open(state.market.order(in.getLong()));
             live.entry = new KeptEvent(in);
             live.change = readOptional(in);
             long trades = in.getLong();

@@ -2,6 +2,7 @@ package org.tallystick.client.market;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -351,6 +352,16 @@ public final class MarketReplica {
         leaveBook(order);
         orders.remove(order.orderId);
         unused.push(order);
+        order.kept = null;
+    }
+
+    /** The ids of the live orders, ascending. */
+    long[] orderIds() {
+        long[] ids = new long[orders.size()];
+        var each = orders.keySet().iterator();
+        Arrays.setAll(ids, i -> each.nextLong());
+        Arrays.sort(ids);
+        return ids;
     }
 
     /** Takes an order from where it stands: its level, its way there, or outside the book. */

@@ -53,6 +53,11 @@ public final class PublicFeedPublisher implements AutoCloseable {
         source.onPacket(this::send);
     }
 
+    /** {@return whether an update would reach anybody} */
+    public boolean hasReaders() {
+        return isLive && updates != null && updates.isConnected();
+    }
+
     /** A packet that finds no buffer space is lost, and its readers rejoin by a snapshot. */
     private void send(DirectBuffer packet) {
         if (isLive && updates != null) {

@@ -103,6 +103,13 @@ final class PublicItems {
         return item;
     }
 
+    /** Takes the space of an item that nobody will read. */
+    void skip(int blockLength) {
+        int length = MessageHeaderEncoder.ENCODED_LENGTH + blockLength;
+        items.putShort(end, (short) length, ByteOrder.LITTLE_ENDIAN);
+        end += Short.BYTES + length;
+    }
+
     /** Writes a message's header, and puts its encoder after it. */
     static <E extends MessageEncoderFlyweight> E begin(E message, MessageHeaderEncoder header) {
         header.blockLength(message.sbeBlockLength())
@@ -238,8 +245,8 @@ final class PublicItems {
         return packed < end || part == 0;
     }
 
-    /** The next packet, valid until the next call of this object. */
-    DirectBuffer nextPacket(long packetSeq, long timeNs, long clusterId) {
+    /** Moves past the items of the next packet. */
+    void skipPacket() {
         int from = packed;
         while (packed < end) {
             int length = Short.BYTES + items.getChar(packed, ByteOrder.LITTLE_ENDIAN);
@@ -248,9 +255,15 @@ final class PublicItems {
             }
             packed += length;
         }
-        packetHeader.packetSeq(packetSeq).engineTime(timeNs).clusterId(clusterId);
-        packetHeader.part(part).last((short) (packed == end ? 1 : 0));
         part++;
+    }
+
+    /** The next packet, valid until the next call of this object. */
+    DirectBuffer nextPacket(long packetSeq, long timeNs, long clusterId) {
+        int from = packed;
+        skipPacket();
+        packetHeader.packetSeq(packetSeq).engineTime(timeNs).clusterId(clusterId);
+        packetHeader.part(part - 1).last((short) (packed == end ? 1 : 0));
         packet.putBytes(FIRST_ITEM, items, from, packed - from);
         view.wrap(packet, 0, FIRST_ITEM + packed - from);
         return view;

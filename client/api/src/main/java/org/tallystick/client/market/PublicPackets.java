@@ -33,6 +33,8 @@ import org.tallystick.codecs.events.ReferencePriceSetDecoder;
 import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.feed.BookChecksumEncoder;
+import org.tallystick.codecs.feed.EntryChangedEncoder;
 import org.tallystick.codecs.types.Side;
 
 /**
@@ -53,6 +55,9 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
 
     Consumer<DirectBuffer> sink = packet -> {};
     long packetSeq;
+
+    /** Without readers it only counts the packets, for which the lengths of their items are enough. */
+    boolean hasReaders = true;
 
     /** Of the last packet. The feed's own time would reveal when something hidden has happened. */
     long timeNs;
@@ -154,7 +159,11 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
             entriesBegin = items.length();
         }
         changed = book;
-        items.entry(book, entryId, side, price, quantity);
+        if (hasReaders) {
+            items.entry(book, entryId, side, price, quantity);
+        } else {
+            items.skip(EntryChangedEncoder.BLOCK_LENGTH);
+        }
         entriesEnd = items.length();
     }
 
@@ -170,12 +179,20 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
         }
         banded.clear();
         if (changed != null && !changed.isDelisted && (packetSeq + 1) % PACKETS_A_CHECKSUM == 0) {
-            items.checksum(changed);
+            if (hasReaders) {
+                items.checksum(changed);
+            } else {
+                items.skip(BookChecksumEncoder.BLOCK_LENGTH);
+            }
         }
         timeNs = state.timeNs;
         while (items.hasPacket()) {
             packetSeq++;
-            sink.accept(items.nextPacket(packetSeq, timeNs, state.names.clusterId()));
+            if (hasReaders) {
+                sink.accept(items.nextPacket(packetSeq, timeNs, state.names.clusterId()));
+            } else {
+                items.skipPacket();
+            }
         }
     }
 

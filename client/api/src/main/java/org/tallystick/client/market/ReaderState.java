@@ -1,7 +1,5 @@
 package org.tallystick.client.market;
 
-import java.io.BufferedOutputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -14,17 +12,19 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
-import java.util.zip.CRC32;
-import java.util.zip.CheckedOutputStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.transport.FeedQuestion;
 import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.RulesUpgradedDecoder;
+import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
+import org.tallystick.codecs.schema.OrderView;
 
 /**
  * All that a server needs to resume from an event without the events before it: a {@link MarketFeed} of the whole
@@ -54,9 +54,33 @@ public final class ReaderState {
         kept = new KeptEvents(state);
         packets = new PublicPackets(state);
         state.changes.entryListener = packets;
-        feed.tap(packets);
-        feed.tap((seq, topic, templateId, buffer, offset, length) ->
-                kept.onEvent(state.transaction, seq, topic, templateId, buffer, offset, length));
+        feed.tap(new Tap());
+    }
+
+    /** One handler for both parts, because the compiler cannot inline the calls of a list of handlers. */
+    private final class Tap implements EventHandler {
+        @Override
+        public void onBegin(FrameHeaderDecoder frame) {
+            packets.onBegin(frame);
+        }
+
+        @Override
+        public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+            if (!OrderView.isIn(templateId)) {
+                packets.onEvent(seq, topic, templateId, buffer, offset, length);
+            }
+            kept.onEvent(state.transaction, seq, topic, templateId, buffer, offset, length);
+        }
+
+        @Override
+        public void onCommit(FrameHeaderDecoder frame) {
+            packets.onCommit(frame);
+        }
+
+        @Override
+        public void onCheckpointAt(long position, long nextSeq, long runningHash) {
+            // The default allocates.
+        }
     }
 
     /**
@@ -174,6 +198,15 @@ public final class ReaderState {
         return PublicPackets.isPublic(templateId);
     }
 
+    /**
+     * {@return whether an event is a trade or has the state of an order} Nearly all are, and they define and set nothing.
+     *
+     * @param templateId of its message in the schema of events
+     */
+    public static boolean isOfOrders(int templateId) {
+        return OrderView.isIn(templateId) || templateId == TradeDecoder.TEMPLATE_ID;
+    }
+
     /** {@return the feed; connect it, or give its input the events} */
     public MarketFeed feed() {
         return feed;
@@ -201,6 +234,15 @@ public final class ReaderState {
      */
     public void onPacket(Consumer<DirectBuffer> sink) {
         packets.sink = sink;
+    }
+
+    /**
+     * Says, between two transactions, whether anybody needs the packets or the {@link #changedEntries}. At first somebody does.
+     *
+     * @param areWanted false to only count the packets
+     */
+    public void wantPackets(boolean areWanted) {
+        packets.hasReaders = areWanted;
     }
 
     /** {@return the public feed's items for the entries that a transaction has changed, during a tap's commit} */
@@ -232,10 +274,9 @@ public final class ReaderState {
     /** {@return bytes for {@link #restore}} It takes time in proportion to the live state. */
     public byte[] save() {
         byte[] savedFeed = feed.save();
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(savedFeed.length);
-        CRC32 crc = new CRC32();
-        try (DataOutputStream out =
-                new DataOutputStream(new BufferedOutputStream(new CheckedOutputStream(bytes, crc)))) {
+        // The kept events of an order take about three times as much as the order.
+        SavedBytes bytes = new SavedBytes(Math.max(savedFeed.length, 4 * savedFeed.length));
+        try (DataOutputStream out = bytes.asData()) {
             out.writeLong(MARK);
             out.writeInt(savedFeed.length);
             out.write(savedFeed);
@@ -246,11 +287,9 @@ public final class ReaderState {
             PublicItems days = new PublicItems();
             state.market.books().forEach(days::day);
             out.write(days.between(0, days.length()).byteArray(), 0, days.length());
-            out.flush();
-            out.writeInt((int) crc.getValue());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return bytes.toByteArray();
+        return bytes.withChecksum();
     }
 }

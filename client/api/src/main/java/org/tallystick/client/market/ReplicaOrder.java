@@ -41,6 +41,10 @@ public final class ReplicaOrder {
     /** Its entry among the changes of this transaction; null where it has none. */
     BookChanges.Entry change;
 
+    // Of KeptOrders. The slot stays for the next order that this object stands for.
+    int keptSlot = KeptSlots.NONE;
+    KeptOrders.Live kept;
+
     private boolean hasTerms;
 
     // Kept for the next order that this object stands for.

@@ -1,6 +1,5 @@
 package org.tallystick.client.market;
 
-import java.io.ByteArrayOutputStream;
 import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.zip.CRC32;
-import java.util.zip.CheckedOutputStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.ContradictingNodesException;
@@ -64,9 +62,8 @@ final class SavedFeed {
         boolean isWhole = viewer == FeedState.WHOLE_MARKET;
         IntPredicate isOwn =
                 accountId -> isWhole || state.names.account(accountId).participantId() == viewer;
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        CRC32 crc = new CRC32();
-        try (DataOutputStream out = new DataOutputStream(new CheckedOutputStream(bytes, crc))) {
+        SavedBytes bytes = new SavedBytes(0);
+        try (DataOutputStream out = bytes.asData()) {
             put(out, MARK, state.seq, isWhole ? state.runningHash : 0, state.timeNs, state.logPosition);
             put(out, isWhole ? state.position : 0, viewer);
             List<byte[]> definitions = state.definitions.all().stream()
@@ -110,11 +107,10 @@ final class SavedFeed {
                 out.writeLong(LEDGER);
                 state.market.ledger().save(out, viewer);
             }
-            out.writeInt((int) crc.getValue());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return bytes.toByteArray();
+        return bytes.withChecksum();
     }
 
     private static boolean isFor(int participantId, byte[] definition) {

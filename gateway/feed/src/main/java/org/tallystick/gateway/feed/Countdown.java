@@ -51,7 +51,7 @@ final class Countdown {
      * @param clientSeq of a report's command, or {@link #NO_COMMAND}; the next one of a count, or 0
      * @param nextReportSeq of a count
      */
-    record Entry(Kind kind, int offset, long place, long clientSeq, long nextReportSeq, boolean isCounted) {}
+    record Entry(Kind kind, int ordinal, long place, long clientSeq, long nextReportSeq, boolean isCounted) {}
 
     /** The reader knows that the commands up to a number lie at or before a log position; 0 if it knows nothing. */
     Countdown(long knownLogPosition, long knownClientSeq) {

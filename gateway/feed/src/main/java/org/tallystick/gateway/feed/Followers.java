@@ -81,14 +81,24 @@ final class Followers implements EventHandler {
         event = new OwnEvent(feed.names());
     }
 
+    boolean isEmpty() {
+        return all.isEmpty();
+    }
+
     void add(Recipient session) {
         all.add(new Follower(session, state));
     }
 
     @Override
     public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+        if (!all.isEmpty() || OwnEvent.isOfMoney(templateId)) {
+            distribute(seq, topic, templateId, buffer, offset, length);
+        }
+    }
+
+    private void distribute(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
         event.wrap(templateId, buffer, offset, length);
-        if (event.isOfMoney()) {
+        if (OwnEvent.isOfMoney(templateId)) {
             keep(event.owner(), topic);
             keep(event.otherOwner(), topic);
         }

@@ -28,16 +28,17 @@ import org.tallystick.codecs.schema.FieldKind;
  * cuts off what searches have found damaged.
  */
 final class History {
+    /** Bytes of records before compression. */
     static final int SEGMENT_LENGTH = 32 << 20;
 
     /** Bytes that are written or read at a time. */
     static final int CHUNK_LENGTH = 64 << 10;
 
-    /** An index of so few keys stays in memory even where that is short. */
-    static final int FEW_KEYS = 1 << 10;
+    /** An index of this size stays in memory even where that is short. */
+    static final int SMALL_INDEX_BYTES = 32 << 10;
 
-    /** Keys of all indexes in memory, at about 32 bytes each. Beyond that, segments are ended early. */
-    private static final int MOST_KEYS = 1 << 21;
+    /** Of all indexes in memory. Beyond that, segments are ended early. */
+    private static final int MOST_INDEX_BYTES = 64 << 20;
 
     /**
      * Has the event of the last snapshot, and then each participant with the end that its history had at that event.
@@ -54,10 +55,14 @@ final class History {
     private final Map<Integer, ParticipantHistory.End> savedEnds = new ConcurrentHashMap<>();
     private final Map<Integer, DamageException> damages = new ConcurrentHashMap<>();
     private final Set<Integer> withGaps = ConcurrentHashMap.newKeySet();
-    private final AtomicInteger keys = new AtomicInteger();
+    private final AtomicInteger indexBytes = new AtomicInteger();
 
     /** The participants whose histories were open, and so must not be cut back to the first snapshot again. Guarded by itself. */
     private final BitSet released = new BitSet();
+
+    // The history of the last record, which mostly gets the next one too.
+    private ParticipantHistory current;
+    private int currentId;
 
     /** Which records it keeps. */
     @FunctionalInterface
@@ -109,7 +114,7 @@ final class History {
         try {
             ParticipantHistory history = new ParticipantHistory(
                     folderOf(participantId), start, segmentLength, lastSeq, savedEnds.get(participantId));
-            keys.addAndGet(history.keys());
+            indexBytes.addAndGet(history.indexBytes());
             if (history.damage() != null) {
                 report(participantId, history.damage());
             } else if (history.gap() != null) {
@@ -128,7 +133,14 @@ final class History {
     void append(int participantId, long seq, long timeNs, int topic, DirectBuffer message) {
         try {
             if (wanted.has(participantId, seq)) {
-                keys.addAndGet(of(participantId).append(seq, timeNs, topic, message, keys.get() > MOST_KEYS));
+                if (current == null || currentId != participantId) {
+                    current = of(participantId);
+                    currentId = participantId;
+                }
+                int growth = current.append(seq, timeNs, topic, message, indexBytes.get() > MOST_INDEX_BYTES);
+                if (growth != 0) {
+                    indexBytes.addAndGet(growth);
+                }
             }
         } catch (IOException e) {
             throw failure(e);
@@ -158,6 +170,7 @@ final class History {
 
     /** Frees the memory of closed participants, right after a {@link #flush}. A search opens their files again. */
     void release(IntPredicate isAbsent) {
+        current = null;
         savedEnds.keySet().removeIf(isAbsent::test);
         byId.forEach((participantId, history) -> {
             if (isAbsent.test(participantId) && history.damage() == null && history.gap() == null) {
@@ -165,7 +178,7 @@ final class History {
                     released.set(participantId);
                 }
                 byId.remove(participantId);
-                keys.addAndGet(-history.keys());
+                indexBytes.addAndGet(-history.indexBytes());
             }
         });
     }
@@ -202,7 +215,7 @@ final class History {
         for (int participantId : List.copyOf(damages.keySet())) {
             DamageException damage = damages.get(participantId);
             try {
-                keys.addAndGet(-of(participantId)
+                indexBytes.addAndGet(-of(participantId)
                         .cutOff(damage.segment, feed.seq() + 1, feed.dropCopy().lastReportSeq(participantId)));
             } catch (IOException e) {
                 throw failure(e);

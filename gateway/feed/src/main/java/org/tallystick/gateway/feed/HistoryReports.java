@@ -51,8 +51,14 @@ final class HistoryReports implements DropCopyListener, EventHandler {
 
     /** Appends from now on. */
     static void follow(MarketFeed feed, History history) {
+        feed.tap(subscribe(feed, history));
+    }
+
+    /** The same for a caller that passes the feed's events on. */
+    static HistoryReports subscribe(MarketFeed feed, History history) {
         HistoryReports reports = new HistoryReports(feed, history);
-        feed.tap(reports).dropCopy().subscribeAll(reports);
+        feed.dropCopy().subscribeAll(reports);
+        return reports;
     }
 
     @Override
@@ -141,8 +147,9 @@ final class HistoryReports implements DropCopyListener, EventHandler {
                         : WireMessage.GROUP_HEADER_LENGTH
                                 + WireMessage.groupCount(report.buffer(), group)
                                         * WireMessage.groupEntryLength(report.buffer(), group));
-        if (answersChange(report)) {
-            keepForRequester(report.header().sessionId());
+        int sessionId = report.header().sessionId();
+        if (sessionId != causeSessionId && answersChange(report)) {
+            keepForRequester(sessionId);
         }
     }
 

@@ -5,14 +5,17 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
+import org.agrona.collections.MutableInteger;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.feed.ReaderRequestDecoder;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.gateway.feed.Records.Chain;
+import org.tallystick.gateway.feed.SegmentFilter.Zone;
 
 /** Reads one participant's history for one request, on the thread of its session. */
 final class HistorySearch {
@@ -34,6 +37,10 @@ final class HistorySearch {
     private long reportSeq;
     private Segment reading;
     private boolean isAtState;
+
+    // Of a walk.
+    private int recordsLeft;
+    private byte[] taken;
 
     /** Takes records that end with all of their last event. */
     @FunctionalInterface
@@ -58,10 +65,11 @@ final class HistorySearch {
         return segments;
     }
 
-    /** Visits all records of a segment, and throws at damage. */
+    /** Visits all records of a segment, each with its ordinal in place of an offset. Throws at damage. */
     void scan(Segment segment, Segment.Visitor visitor) throws IOException {
         long length = history.lengthOf(segment);
-        int end = segment.scan(visitor);
+        MutableInteger ordinal = new MutableInteger();
+        int end = segment.scan((found, offset) -> visitor.visit(found, ordinal.getAndIncrement()));
         if (end < length) {
             throw segment.damageAt(end);
         }
@@ -199,31 +207,67 @@ final class HistorySearch {
         return firstSeq == 1 && segments.size() <= MOST_SEGMENTS;
     }
 
-    /** Follows a chain back from the newest record, and returns the first that the test takes; else null. */
-    @SuppressWarnings("PMD.ReturnEmptyCollectionRatherThanNull") // The bytes are one value.
+    /** Visits the records with a key from the newest back, and returns the first that the test takes; else null. */
     private byte[] walk(Chain chain, long key, Predicate<byte[]> isLast) throws IOException {
-        int left = MOST_RECORDS;
-        for (int i = segments.size() - 1; i >= Math.max(0, segments.size() - MOST_SEGMENTS) && left > 0; i--) {
+        recordsLeft = MOST_RECORDS;
+        taken = null;
+        for (int i = segments.size() - 1; i >= Math.max(0, segments.size() - MOST_SEGMENTS) && isWalking(); i--) {
             Segment segment = segments.get(i);
-            int offset = history.find(segment, key);
-            if (offset == Records.NONE) {
-                continue;
-            }
-            try (FileChannel channel = FileChannel.open(segment.file())) {
-                for (; offset != Records.NONE && left > 0; offset = record.previous(chain)) {
-                    left--;
-                    ByteBuffer bytes = Segment.read(channel, Math.max(0, offset), Records.MAX_LENGTH);
-                    if (!record.wrap(new UnsafeBuffer(bytes.array()), 0).isWhole(bytes.limit())
-                            || record.key(chain, salt) != key) {
-                        throw segment.damageAt(offset);
-                    }
-                    byte[] whole = Arrays.copyOf(bytes.array(), record.length());
-                    if (isLast.test(whole)) {
-                        return whole;
-                    }
-                }
+            Optional<List<Zone>> zones = history.find(segment, key);
+            OptionalInt newest = zones.isPresent() ? OptionalInt.empty() : new SegmentIndex(segment).find(key);
+            if (newest.isEmpty()) {
+                walkZones(
+                        segment,
+                        zones.isPresent() ? zones.get() : SegmentFilter.rebuild(segment, salt, key),
+                        chain,
+                        key,
+                        isLast);
+            } else if (newest.getAsInt() != Records.NONE) {
+                walkChain(segment, newest.getAsInt(), chain, key, isLast);
             }
         }
-        return null;
+        return taken;
+    }
+
+    private boolean isWalking() {
+        return taken == null && recordsLeft > 0;
+    }
+
+    private void offer(byte[] bytes, Predicate<byte[]> isLast) {
+        recordsLeft--;
+        record.wrap(new UnsafeBuffer(bytes), 0);
+        taken = isLast.test(bytes) ? bytes : null;
+    }
+
+    private void walkZones(Segment segment, List<Zone> zones, Chain chain, long key, Predicate<byte[]> isLast)
+            throws IOException {
+        Deque<byte[]> matches = new ArrayDeque<>();
+        for (int i = 0; i < zones.size() && isWalking(); i++) {
+            Zone zone = zones.get(i);
+            int end = segment.scan(
+                    zone.begin(),
+                    zone.end(),
+                    (found, offset) -> found.key(chain, salt) != key || matches.add(found.bytes()));
+            if (end < zone.end()) {
+                throw segment.damageAt(end);
+            }
+            while (!matches.isEmpty() && isWalking()) {
+                offer(matches.removeLast(), isLast);
+            }
+        }
+    }
+
+    private void walkChain(Segment segment, int newest, Chain chain, long key, Predicate<byte[]> isLast)
+            throws IOException {
+        try (FileChannel channel = FileChannel.open(segment.file())) {
+            for (int offset = newest; offset != Records.NONE && isWalking(); offset = record.previous(chain)) {
+                ByteBuffer bytes = Segment.read(channel, Math.max(0, offset), Records.MAX_LENGTH);
+                if (!record.wrap(new UnsafeBuffer(bytes.array()), 0).isWhole(bytes.limit())
+                        || record.key(chain, salt) != key) {
+                    throw segment.damageAt(offset);
+                }
+                offer(record.bytes(), isLast);
+            }
+        }
     }
 }

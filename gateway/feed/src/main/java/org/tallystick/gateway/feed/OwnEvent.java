@@ -147,8 +147,9 @@ final class OwnEvent {
                 || ReaderState.isPublic(templateId);
     }
 
-    boolean isOfMoney() {
-        return templateId == TransferBookedDecoder.TEMPLATE_ID || isIn(ACCOUNTS);
+    static boolean isOfMoney(int template) {
+        return template == TransferBookedDecoder.TEMPLATE_ID
+                || template < ACCOUNTS.length && ACCOUNTS[template] != null;
     }
 
     /** A participant whose event it is; negative for none. */

@@ -2,7 +2,6 @@ package org.tallystick.gateway.feed;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -12,13 +11,9 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.Set;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
-import org.agrona.collections.Long2LongHashMap;
-import org.agrona.collections.LongArrayList;
-import org.tallystick.codecs.feed.OwnRecordEncoder;
 
 /**
  * Writes the history of one participant. Only the last segment grows, and its index is in memory. After a crash that
@@ -31,22 +26,14 @@ final class ParticipantHistory {
     private final Path folder;
     private final long salt;
     private final int segmentLength;
-    private final Records record = new Records();
     private final Set<Path> written = new HashSet<>();
-    private Long2LongHashMap offsets = new Long2LongHashMap(Records.NONE);
-    private ExpandableArrayBuffer pending = new ExpandableArrayBuffer();
-    private int pendingLength;
-    /** For each link that the pending records still lack: its key, and then where record and link begin. */
-    private LongArrayList unlinked = new LongArrayList();
-    /** The keys that have been reported to {@link History}. */
-    private int countedKeys;
-    /** The keys for which the index still has capacity from an earlier segment. They count as if they were there. */
-    private int reservedKeys;
+    private final SegmentFilter index;
+    private BlockWriter pending = new BlockWriter();
 
     /** Null until the next record begins one. */
     private Segment last;
 
-    /** Of the last segment, with what is pending. */
+    /** Of the last segment, with the pending blocks that are closed. */
     private int length;
 
     private long lastSeq;
@@ -69,6 +56,7 @@ final class ParticipantHistory {
         this.folder = folder;
         this.salt = start.salt();
         this.segmentLength = segmentLength;
+        index = new SegmentFilter(salt);
         readKeptFrom(start.firstSeq(), stateSeq);
         for (Segment segment : Segment.in(folder)) {
             if (segment.firstSeq() > stateSeq || segment.firstSeq() < firstSeq) {
@@ -78,19 +66,30 @@ final class ParticipantHistory {
             }
         }
         if (last != null) {
-            lastReportSeq = last.firstReportSeq() - 1;
-            length = last.scan((found, offset) -> found.seq() <= stateSeq && note(found, offset));
-            Files.deleteIfExists(last.index());
-            try (FileChannel channel = FileChannel.open(last.file(), StandardOpenOption.WRITE)) {
-                channel.truncate(length);
-            }
+            truncateAfter(stateSeq);
         }
-        countedKeys = offsets.size();
         if (saved != null && saved.firstSeq >= firstSeq && damage == null && !saved.equals(end())) {
             damage = last == null
                     ? new DamageException(null, folder + " lacks its last segment")
                     : last.damageAt(length);
         }
+    }
+
+    private void truncateAfter(long seq) throws IOException {
+        lastReportSeq = last.firstReportSeq() - 1;
+        length = last.scan((found, offset) -> found.seq() <= seq && note(found, offset));
+        // A snapshot ends a block, except in a segment that was rebuilt after it.
+        last.scan(length, Integer.MAX_VALUE, (found, offset) -> {
+            if (found.seq() <= seq) {
+                found.copyTo(pending);
+            }
+            return found.seq() <= seq;
+        });
+        Files.deleteIfExists(last.index());
+        try (FileChannel channel = FileChannel.open(last.file(), StandardOpenOption.WRITE)) {
+            channel.truncate(length);
+        }
+        flush();
     }
 
     private void readKeptFrom(long startSeq, long stateSeq) throws IOException {
@@ -117,81 +116,50 @@ final class ParticipantHistory {
     }
 
     private boolean note(Records found, int offset) {
-        found.putKeys(offsets, offset, salt);
+        index.add(found, offset);
         lastSeq = found.seq();
         lastReportSeq = Math.max(lastReportSeq, found.reportSeq());
         return true;
     }
 
-    /** Records of one event stay in one segment. Returns by how many keys its index in memory has grown. */
+    /** Records of one event stay in one segment. Returns by how many bytes its index in memory has grown. */
     synchronized int append(long seq, long timeNs, int topic, DirectBuffer message, boolean isMemoryShort)
             throws IOException {
-        int keys = countedKeys;
-        if (last != null && seq != lastSeq && (length >= segmentLength || isMemoryShort && keys > History.FEW_KEYS)) {
-            flush();
-            new SegmentIndex(last).write(offsets, length);
-            written.add(last.index());
-            emptyIndex(!isMemoryShort);
-            last = null;
+        int indexBytes = index.memoryBytes();
+        boolean isFull =
+                index.recordBytes() >= segmentLength || isMemoryShort && indexBytes > History.SMALL_INDEX_BYTES;
+        if (last == null || isFull && seq != lastSeq) {
+            beginSegment(seq, isMemoryShort);
         }
-        if (last == null) {
-            Files.createDirectories(folder);
-            last = new Segment(folder, seq, lastReportSeq + 1);
-            length = 0;
-        }
-        int at = pendingLength;
-        pendingLength += record.write(pending, at, seq, timeNs, topic, message);
-        record.wrap(pending, at);
-        for (int i = 0; i < Records.Chain.ALL.size(); i++) {
-            Records.Chain chain = Records.Chain.ALL.get(i);
-            long key = record.key(chain, salt);
-            if (key != Records.NONE) {
-                unlinked.addLong(key);
-                unlinked.addLong((long) length << Integer.SIZE | at + chain.offset());
+        note(pending.add(seq, timeNs, topic, message), length);
+        if (index.isZoneFull()) {
+            length += pending.endBlock();
+            if (pending.length() >= History.CHUNK_LENGTH) {
+                flush();
             }
         }
-        length += record.length();
-        lastSeq = seq;
-        lastReportSeq = Math.max(lastReportSeq, record.reportSeq());
-        if (pendingLength >= History.CHUNK_LENGTH) {
+        return index.memoryBytes() - indexBytes;
+    }
+
+    private void beginSegment(long seq, boolean isMemoryShort) throws IOException {
+        if (last != null) {
             flush();
+            index.write(last, length);
+            written.add(last.index());
+            index.clear(!isMemoryShort);
         }
-        countedKeys = Math.max(reservedKeys, offsets.size() + unlinked.size() / 2);
-        return countedKeys - keys;
-    }
-
-    /** An index that grew again for each segment would fill the old generation of the heap. */
-    private void emptyIndex(boolean keepsRoom) {
-        reservedKeys = keepsRoom ? Math.max(reservedKeys, offsets.size()) : 0;
-        if (keepsRoom) {
-            offsets.clear();
-        } else {
-            offsets = new Long2LongHashMap(Records.NONE);
-        }
-    }
-
-    /** Indexes the pending records. Nearly every key misses the cache, and in one short loop these misses overlap. */
-    private void link() {
-        for (int i = 0; i < unlinked.size(); i += 2) {
-            long places = unlinked.getLong(i + 1);
-            long previous = offsets.put(unlinked.getLong(i), places >>> Integer.SIZE);
-            pending.putInt((int) places, (int) previous, ByteOrder.LITTLE_ENDIAN);
-        }
-        unlinked.clear();
-        for (int at = 0; at < pendingLength; at += record.length()) {
-            int checksum = record.wrap(pending, at).checksum();
-            pending.putInt(at + OwnRecordEncoder.checksumEncodingOffset(), checksum, ByteOrder.LITTLE_ENDIAN);
-        }
+        Files.createDirectories(folder);
+        last = new Segment(folder, seq, lastReportSeq + 1);
+        length = 0;
     }
 
     private void flush() throws IOException {
-        if (pendingLength > 0) {
-            link();
+        length += pending.endBlock();
+        if (pending.length() > 0) {
             try (OutputStream out =
                     Files.newOutputStream(last.file(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-                out.write(pending.byteArray(), 0, pendingLength);
+                pending.drainTo(out);
             }
-            pendingLength = 0;
             written.add(last.file());
         }
     }
@@ -200,8 +168,7 @@ final class ParticipantHistory {
     synchronized void flushInto(Collection<Path> changed) throws IOException {
         flush();
         if (written.isEmpty()) {
-            pending = new ExpandableArrayBuffer();
-            unlinked = new LongArrayList();
+            pending = new BlockWriter();
         }
         changed.addAll(written);
         written.clear();
@@ -239,20 +206,18 @@ final class ParticipantHistory {
                 return length;
             }
         }
-        return new SegmentIndex(segment).segmentLength();
+        return SegmentFilter.lengthOf(segment);
     }
 
-    /** Where the newest record with a key begins in a segment, or {@link Records#NONE}. */
-    int find(Segment segment, long key) throws IOException {
+    /** The zones of a segment that may have a key, the newest first. Empty where the segment has no sound filter. */
+    Optional<List<SegmentFilter.Zone>> find(Segment segment, long key) throws IOException {
         synchronized (this) {
             if (segment.equals(last)) {
                 flush();
-                return (int) offsets.get(key);
+                return Optional.of(index.find(key, length));
             }
         }
-        SegmentIndex index = new SegmentIndex(segment);
-        OptionalInt found = index.find(key);
-        return found.isPresent() ? found.getAsInt() : (int) index.rebuild(salt).get(key);
+        return SegmentFilter.findIn(segment, key);
     }
 
     /** Removes the segments that were last written before a time, but never the last two. */
@@ -268,7 +233,7 @@ final class ParticipantHistory {
 
     /**
      * Removes a damaged segment and those before it, which are then missing until they are rebuilt. To be called between two
-     * transactions. Returns by how many keys its index in memory has shrunk.
+     * transactions. Returns by how many bytes its index in memory has shrunk.
      *
      * @param damaged null for all
      * @param nextSeq the feed's next event
@@ -290,14 +255,13 @@ final class ParticipantHistory {
             }
         }
         damage = null;
-        int keys = countedKeys;
+        int indexBytes = index.memoryBytes();
         if (firstSeq == nextSeq) {
             last = null;
-            emptyIndex(false);
+            index.clear(false);
             lastReportSeq = reportSeq;
         }
-        countedKeys = Math.max(reservedKeys, offsets.size());
-        return keys - countedKeys;
+        return indexBytes - index.memoryBytes();
     }
 
     /** The events whose records are to be rebuilt; null for none. */
@@ -315,7 +279,7 @@ final class ParticipantHistory {
         }
     }
 
-    synchronized int keys() {
-        return countedKeys;
+    synchronized int indexBytes() {
+        return index.memoryBytes();
     }
 }

@@ -1,14 +1,18 @@
 package org.tallystick.gateway.feed;
 
+import static org.tallystick.codecs.internal.LittleEndian.getInt;
+import static org.tallystick.codecs.internal.LittleEndian.getLong;
+import static org.tallystick.codecs.internal.LittleEndian.getUint16;
+import static org.tallystick.codecs.internal.LittleEndian.putInt;
+import static org.tallystick.codecs.internal.LittleEndian.putLong;
+
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteOrder;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.ObjLongConsumer;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
-import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.codecs.EventStreamFormat;
@@ -55,17 +59,18 @@ final class Records {
     private final ExecutionReportDecoder execution = new ExecutionReportDecoder();
     private final SessionAttachedDecoder attached = new SessionAttachedDecoder();
     private final ReportsCountedDecoder counted = new ReportsCountedDecoder();
+    private final TradeBustReportDecoder bust = new TradeBustReportDecoder();
     private final CRC32C crc = new CRC32C();
+    private final long[] keys = new long[Chain.values().length];
     private DirectBuffer buffer;
+    private byte[] array;
     private int offset;
 
-    /** The names by which a report is found. Each has a chain through the records of a segment, from the newest back. */
+    /** The names by which a report is found. Each has a chain through uncompressed records, from the newest back. */
     enum Chain {
         ORDER_ID,
         CL_ORD_ID,
         TEXT;
-
-        static final List<Chain> ALL = List.of(values());
 
         int offset() {
             return OwnRecordDecoder.previousEncodingOffset() + ordinal() * Integer.BYTES;
@@ -102,9 +107,20 @@ final class Records {
         return length;
     }
 
+    /** As {@link #write}, over the record that it looks at. */
+    void overwrite(long seq, long timeNs, int topic, DirectBuffer message) {
+        int length = message.capacity();
+        putInt(array, offset + OwnRecordEncoder.lengthEncodingOffset(), MESSAGE + length);
+        putLong(array, offset + OwnRecordEncoder.eventSeqEncodingOffset(), seq);
+        putLong(array, offset + OwnRecordEncoder.engineTimeEncodingOffset(), timeNs);
+        array[offset + OwnRecordEncoder.topicEncodingOffset()] = (byte) topic;
+        message.getBytes(0, array, offset + MESSAGE, length);
+    }
+
     /** Looks at a record in a buffer that wraps a whole array. */
     Records wrap(DirectBuffer in, int at) {
         buffer = in;
+        array = in.byteArray();
         offset = at;
         decoder.wrap(in, at, MESSAGE, 0);
         header.wrap(in, at + MESSAGE);
@@ -121,20 +137,32 @@ final class Records {
 
     int checksum() {
         crc.reset();
-        crc.update(buffer.byteArray(), offset + CHECKED, length() - CHECKED);
+        crc.update(array, offset + CHECKED, length() - CHECKED);
         return (int) crc.getValue();
     }
 
     int length() {
-        return decoder.length();
+        return getInt(array, offset + OwnRecordDecoder.lengthEncodingOffset());
     }
 
     void copyTo(ByteArrayOutputStream out) {
-        out.write(buffer.byteArray(), offset, length());
+        out.write(array, offset, length());
+    }
+
+    void copyTo(BlockWriter out) {
+        out.add(
+                seq(),
+                decoder.engineTime(),
+                decoder.topic(),
+                new UnsafeBuffer(buffer, offset + MESSAGE, length() - MESSAGE));
+    }
+
+    byte[] bytes() {
+        return Arrays.copyOfRange(array, offset, offset + length());
     }
 
     long seq() {
-        return decoder.eventSeq();
+        return getLong(array, offset + OwnRecordDecoder.eventSeqEncodingOffset());
     }
 
     int previous(Chain chain) {
@@ -153,11 +181,11 @@ final class Records {
     }
 
     private long statedReportSeq() {
-        return isOfSession() || reportHeader() == null ? 0 : reportHeader.reportSeq();
+        return isOfSession() || !isReport() ? 0 : longAt(ReportHeaderDecoder.reportSeqEncodingOffset());
     }
 
     private boolean isOfSession() {
-        return (decoder.topic() & ~COUNTED) == OF_SESSION;
+        return (array[offset + OwnRecordDecoder.topicEncodingOffset()] & 0xFF & ~COUNTED) == OF_SESSION;
     }
 
     boolean isCounted() {
@@ -166,7 +194,7 @@ final class Records {
 
     /** Null for an event. */
     ReportHeaderDecoder reportHeader() {
-        return header.schemaId() == MessageHeaderDecoder.SCHEMA_ID ? reportHeader.wrap(buffer, offset + BODY) : null;
+        return isReport() ? reportHeader.wrap(buffer, offset + BODY) : null;
     }
 
     /** Wraps the decoder around the message, if that is of its kind. */
@@ -188,12 +216,12 @@ final class Records {
     }
 
     long nextReportSeq() {
-        return holds(attached) ? attached.nextReportSeq() : counted.nextReportSeq();
+        return holds(attached) ? attached.nextReportSeq() : longAt(ReportsCountedDecoder.nextReportSeqEncodingOffset());
     }
 
     /** Copies a report as its session got it. */
     void copyTo(ByteArrayOutputStream out, int sessionId, long reportSeq) {
-        UnsafeBuffer copy = new UnsafeBuffer(Arrays.copyOfRange(buffer.byteArray(), offset, offset + length()));
+        UnsafeBuffer copy = new UnsafeBuffer(bytes());
         new ReportHeaderEncoder().wrap(copy, BODY).sessionId(sessionId).reportSeq(reportSeq);
         out.writeBytes(copy.byteArray());
     }
@@ -201,13 +229,12 @@ final class Records {
     /** Null where it holds anything else. */
     ExecutionReportDecoder execution() {
         return isReport(ExecutionReportDecoder.TEMPLATE_ID)
-                ? execution.wrapAndApplyHeader(buffer, offset + MESSAGE, header)
+                ? execution.wrap(buffer, offset + BODY, header.blockLength(), header.version())
                 : null;
     }
 
     WireMessage message() {
-        return (header.schemaId() == MessageHeaderDecoder.SCHEMA_ID ? WireSchema.orderEntry() : WireSchema.events())
-                .message(header.templateId());
+        return (isReport() ? WireSchema.orderEntry() : WireSchema.events()).message(header.templateId());
     }
 
     /** Visits the instruments and accounts that it names. */
@@ -221,48 +248,59 @@ final class Records {
     }
 
     private boolean isReport(int templateId) {
-        return header.schemaId() == MessageHeaderDecoder.SCHEMA_ID && header.templateId() == templateId;
+        return isReport() && inHeader(MessageHeaderDecoder.templateIdEncodingOffset()) == templateId;
     }
 
-    /** Notes the record in an index, under each of its keys. */
-    void putKeys(Long2LongHashMap offsets, int at, long salt) {
-        for (int i = 0; i < Chain.ALL.size(); i++) {
-            long key = key(Chain.ALL.get(i), salt);
-            if (key != NONE) {
-                offsets.put(key, at);
-            }
-        }
+    private boolean isReport() {
+        return inHeader(MessageHeaderDecoder.schemaIdEncodingOffset()) == MessageHeaderDecoder.SCHEMA_ID;
+    }
+
+    private int inHeader(int field) {
+        return getUint16(array, offset + MESSAGE + field);
+    }
+
+    private long longAt(int field) {
+        return getLong(array, offset + BODY + field);
     }
 
     /** {@link #NONE} where the record is not found by that name. */
     long key(Chain chain, long salt) {
+        return keys(salt)[chain.ordinal()];
+    }
+
+    /** Its key for each chain, valid until the next call. */
+    long[] keys(long salt) {
         if (isOfSession()) {
-            return chain == Chain.TEXT && isCount() ? Chain.keyOfSession(countedSessionId(), salt) : NONE;
+            return keys(NONE, NONE, isCount() ? Chain.keyOfSession(countedSessionId(), salt) : NONE);
         }
-        ExecutionReportDecoder report = execution();
-        if (report == null) {
-            return chain == Chain.ORDER_ID && isReport(TradeBustReportDecoder.TEMPLATE_ID)
-                    ? chain.key(
-                            new TradeBustReportDecoder()
-                                    .wrapAndApplyHeader(buffer, offset + MESSAGE, header)
-                                    .orderId(),
-                            salt)
-                    : NONE;
+        if (!isReport(ExecutionReportDecoder.TEMPLATE_ID)) {
+            return keys(holds(bust) ? Chain.ORDER_ID.key(bust.orderId(), salt) : NONE, NONE, NONE);
         }
-        if (chain == Chain.ORDER_ID) {
-            return report.execType() == ExecType.REJECTED ? NONE : chain.key(report.orderId(), salt);
-        }
+        byte type = array[offset + BODY + ExecutionReportDecoder.execTypeEncodingOffset()];
+        long ofOrderId = type == ExecType.REJECTED.value()
+                ? NONE
+                : Chain.ORDER_ID.key(longAt(ExecutionReportDecoder.orderIdEncodingOffset()), salt);
         // An order takes its name again when it ends, so an order that was rejected for that name meanwhile does not
         // count.
-        if (report.leavesQty() > 0 && report.execType() != ExecType.NEW && report.execType() != ExecType.REPLACED) {
-            return NONE;
+        if (longAt(ExecutionReportDecoder.leavesQtyEncodingOffset()) > 0
+                && type != ExecType.NEW.value()
+                && type != ExecType.REPLACED.value()) {
+            return keys(ofOrderId, NONE, NONE);
         }
-        if (chain == Chain.CL_ORD_ID) {
-            return chain.key(report.clOrdId(), salt);
-        }
-        OrderTermsDecoder terms = report.terms();
-        return terms == null || terms.clOrdText(0) == 0
+        OrderTermsDecoder terms = inHeader(MessageHeaderDecoder.versionEncodingOffset()) == 0
+                ? null
+                : execution().terms();
+        long ofText = terms == null || terms.clOrdText(0) == 0
                 ? NONE
                 : Chain.keyOfText(buffer, terms.offset() + OrderTermsDecoder.clOrdTextEncodingOffset(), salt);
+        return keys(
+                ofOrderId, Chain.CL_ORD_ID.key(longAt(ExecutionReportDecoder.clOrdIdEncodingOffset()), salt), ofText);
+    }
+
+    private long[] keys(long ofOrderId, long ofClOrdId, long ofText) {
+        keys[0] = ofOrderId;
+        keys[1] = ofClOrdId;
+        keys[2] = ofText;
+        return keys;
     }
 }

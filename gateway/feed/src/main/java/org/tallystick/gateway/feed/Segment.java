@@ -19,13 +19,17 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One file of a participant's history: its records, one behind the other. A full segment has a {@link SegmentIndex}.
+ * One file of a participant's history: the blocks of a {@link BlockWriter}, after any uncompressed records that an older release
+ * wrote. A full segment has a {@link SegmentFilter}.
  *
  * @param firstSeq       the event of its first record
  * @param firstReportSeq the least drop copy number that it can hold
  */
 record Segment(Path folder, long firstSeq, long firstReportSeq) {
     private static final Pattern NAME = Pattern.compile("(\\d{1,18})-(\\d{1,18})\\.reports");
+
+    /** More than any block. */
+    private static final int READ_LENGTH = 2 * History.CHUNK_LENGTH;
 
     /** The oldest first. */
     static List<Segment> in(Path folder) throws IOException {
@@ -63,19 +67,25 @@ record Segment(Path folder, long firstSeq, long firstReportSeq) {
         return bytes.flip();
     }
 
-    /** Takes a record, and where it begins in its segment. Returns whether it wants the next. */
+    /** Takes a record, and where its block begins in the segment. Returns whether it wants the next. */
     @FunctionalInterface
     interface Visitor {
         boolean visit(Records record, int offset) throws IOException;
     }
 
-    /** Visits its records until one is cut off or damaged. Returns where the first begins that the visitor did not take. */
+    /** Visits its records until one is cut off or damaged. Returns where the first block begins that was not taken whole. */
     int scan(Visitor visitor) throws IOException {
+        return scan(0, Integer.MAX_VALUE, visitor);
+    }
+
+    /** The same from one block up to another. */
+    int scan(int from, int to, Visitor visitor) throws IOException {
         Records record = new Records();
+        BlockReader block = new BlockReader();
         try (FileChannel channel = FileChannel.open(file())) {
-            int begin = 0;
+            int begin = from;
             while (true) {
-                ByteBuffer chunk = read(channel, begin, History.CHUNK_LENGTH);
+                ByteBuffer chunk = read(channel, begin, Math.min(READ_LENGTH, to - begin));
                 DirectBuffer bytes = new UnsafeBuffer(chunk.array());
                 int at = 0;
                 while (at + Records.MESSAGE < chunk.limit()
@@ -84,6 +94,15 @@ record Segment(Path folder, long firstSeq, long firstReportSeq) {
                         return begin + at;
                     }
                     at += record.length();
+                }
+                int length;
+                while ((length = block.wrap(chunk.array(), at, chunk.limit())) > 0) {
+                    while (block.hasNext()) {
+                        if (!visitor.visit(block.next(), begin + at)) {
+                            return begin + at;
+                        }
+                    }
+                    at += length;
                 }
                 if (at == 0) {
                     return begin;

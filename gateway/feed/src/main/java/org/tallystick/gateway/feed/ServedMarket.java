@@ -6,11 +6,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.access.KeyTable;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.PublicFeedPublisher;
 import org.tallystick.client.market.ReaderState;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.HashReportedDecoder;
 import org.tallystick.codecs.events.KeyRevokedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -43,6 +45,8 @@ final class ServedMarket implements AutoCloseable {
     private final ReaderState state;
     private final MarketFeed feed;
     private final PublicFeedPublisher publisher;
+    private final KeyTable logged = new KeyTable();
+    private final HistoryReports reports;
     private final Followers followers;
     private final HistoryRebuild rebuild;
     private final Readers readers;
@@ -92,16 +96,12 @@ final class ServedMarket implements AutoCloseable {
         history = new History(folder.history(), firstSeq, History.SEGMENT_LENGTH);
         rebuild = new HistoryRebuild(config, history);
         followers = new Followers(state, history);
-        KeyTable logged = new KeyTable();
         keys = readers.keysWith(logged);
         state.kept().replay(logged);
         state.kept().replay(owners);
         readers.lag.advance(firstSeq, 0);
-        feed.tap(readers.lag.after(logged))
-                .tap((seq, topic, templateId, buffer, offset, length) -> onEvent(seq, templateId, buffer, offset))
-                .tap(owners)
-                .tap(followers);
-        HistoryReports.follow(feed, history);
+        reports = HistoryReports.subscribe(feed, history);
+        feed.tap(new Tap());
         EventStreamConfig events = config.exchange().eventStreamConfig();
         publisher = new PublicFeedPublisher(state, events.aeronFolder(), config.channel(), events.idle());
     }
@@ -128,7 +128,37 @@ final class ServedMarket implements AutoCloseable {
         }
     }
 
-    private void onEvent(long seq, int templateId, DirectBuffer buffer, int offset) {
+    /** One handler for all parts, because the compiler cannot inline the calls of a list of handlers. */
+    private final class Tap implements EventHandler {
+        @Override
+        public void onBegin(FrameHeaderDecoder frame) {
+            reports.onBegin(frame);
+        }
+
+        @Override
+        public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+            if (!ReaderState.isOfOrders(templateId)) {
+                logged.onEvent(seq, topic, templateId, buffer, offset, length);
+                onControl(seq, templateId, buffer, offset);
+                owners.onEvent(seq, topic, templateId, buffer, offset, length);
+                reports.onEvent(seq, topic, templateId, buffer, offset, length);
+            }
+            followers.onEvent(seq, topic, templateId, buffer, offset, length);
+        }
+
+        @Override
+        public void onCommit(FrameHeaderDecoder frame) {
+            readers.lag.advance(feed.seq(), frame.logTime());
+            followers.onCommit(frame);
+        }
+
+        @Override
+        public void onCheckpointAt(long position, long nextSeq, long runningHash) {
+            // The default allocates.
+        }
+    }
+
+    private void onControl(long seq, int templateId, DirectBuffer buffer, int offset) {
         history.ended.onEvent(feed, templateId, buffer, offset);
         if (templateId == KeyRevokedDecoder.TEMPLATE_ID) {
             readers.closeRevoked(keys);
@@ -144,6 +174,7 @@ final class ServedMarket implements AutoCloseable {
     }
 
     int poll() {
+        state.wantPackets(publisher.hasReaders() || !followers.isEmpty());
         int work = feed.poll() + publisher.poll();
         followers.handOver();
         history.cutOffDamage(feed, config.log());

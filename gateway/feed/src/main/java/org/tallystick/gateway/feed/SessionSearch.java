@@ -93,8 +93,8 @@ final class SessionSearch {
         ByteArrayOutputStream batch = new ByteArrayOutputStream();
         for (Part part : parts) {
             LongArrayList left = numbersOf(part);
-            history.scan(part.segment, (found, offset) -> {
-                if (!left.isEmpty() && left.getLong(left.size() - 1) == offset) {
+            history.scan(part.segment, (found, ordinal) -> {
+                if (!left.isEmpty() && left.getLong(left.size() - 1) == ordinal) {
                     left.removeAt(left.size() - 1);
                     found.copyTo(batch, sessionId, left.removeAt(left.size() - 1));
                 }
@@ -108,7 +108,7 @@ final class SessionSearch {
         sink.accept(batch.toByteArray());
     }
 
-    /** The number and the offset of each report to give, the newest first. */
+    /** The number and the ordinal of each report to give, the newest first. */
     private LongArrayList numbersOf(Part part) throws IOException {
         LongArrayList numbers = new LongArrayList();
         List<Entry> entries = entriesOf(part.segment);
@@ -117,7 +117,7 @@ final class SessionSearch {
             long reportSeq = part.atEnd.pass(entries.get(at), known);
             if (isWanted(reportSeq) && reportSeq >= doubts.getOrDefault(part.atEnd.countSeq(), 0L)) {
                 numbers.addLong(reportSeq);
-                numbers.addLong(entries.get(at).offset());
+                numbers.addLong(entries.get(at).ordinal());
             }
         }
         return numbers;
@@ -125,36 +125,36 @@ final class SessionSearch {
 
     private List<Entry> entriesOf(Segment segment) throws IOException {
         List<Entry> entries = new ArrayList<>();
-        history.scan(segment, (found, offset) -> {
-            Entry entry = found.reportHeader() == null ? ofEvent(found, offset) : ofReport(found, offset);
+        history.scan(segment, (found, ordinal) -> {
+            Entry entry = found.reportHeader() == null ? ofEvent(found, ordinal) : ofReport(found, ordinal);
             return entry == null || entries.add(entry);
         });
         return entries;
     }
 
     /** Null where it does not concern the session. */
-    private Entry ofEvent(Records event, int offset) {
+    private Entry ofEvent(Records event, int ordinal) {
         if (event.isCount() && event.countedSessionId() == sessionId) {
             long nextClientSeq = event.holds(attached) ? attached.nextClientSeq() : 0;
-            return new Entry(Kind.COUNT, offset, event.seq(), nextClientSeq, event.nextReportSeq(), true);
+            return new Entry(Kind.COUNT, ordinal, event.seq(), nextClientSeq, event.nextReportSeq(), true);
         }
         if (event.holds(detached) && detached.sessionId() == sessionId) {
-            return new Entry(Kind.DETACHED, offset, event.seq(), 0, 0, true);
+            return new Entry(Kind.DETACHED, ordinal, event.seq(), 0, 0, true);
         }
         // The event does not say which session got its ShardTransferReport.
         return event.holds(transfer) && !event.isCounted()
-                ? new Entry(Kind.UNKNOWN, offset, event.seq(), 0, 0, false)
+                ? new Entry(Kind.UNKNOWN, ordinal, event.seq(), 0, 0, false)
                 : null;
     }
 
-    private Entry ofReport(Records report, int offset) throws IOException {
+    private Entry ofReport(Records report, int ordinal) throws IOException {
         ReportHeaderDecoder header = report.reportHeader();
         int receiver = report.holds(bust) ? history.sessionOf(bust.orderId()) : header.sessionId();
         if (receiver != sessionId && receiver != Records.NONE) {
             return null;
         }
         Kind kind = receiver == sessionId ? kindOf(report) : Kind.UNKNOWN;
-        return new Entry(kind, offset, header.logPosition(), header.clientSeq(), 0, report.isCounted());
+        return new Entry(kind, ordinal, header.logPosition(), header.clientSeq(), 0, report.isCounted());
     }
 
     private Kind kindOf(Records report) {

@@ -24,10 +24,13 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.transport.ReaderLink;
+import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.entry.ExecutionReportEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.feed.ReaderRequestDecoder;
@@ -119,6 +122,67 @@ class HistoryTest {
         assertEquals(
                 range(1_234, 2_000),
                 past(history, 2_000, terms -> terms.fromSeq(1).fromReportSeq(1_234)));
+    }
+
+    @Test
+    void shouldFindOrdersAcrossTheZonesOfLargeSegments() throws IOException {
+        History history = append(new History(new FeedFolder.HistoryStart(folder, 1, 99), 0, 1 << 20), 1, 8_000);
+
+        for (long id = 1; id <= 3_950; id += 7) {
+            long orderId = id;
+            assertEquals(List.of(2 * id - 1, 2 * id + 100), order(history, terms -> terms.orderId(orderId)));
+        }
+        assertEquals(List.of(7_813L, 7_914L), order(history, terms -> terms.clOrdId(7)));
+        assertEquals(range(1, 8_000), past(history, 8_000, terms -> terms.fromSeq(1)));
+    }
+
+    @Test
+    void shouldReturnEveryByteOfRecordsThatDoNotCompress() throws IOException {
+        long seed = Seeded.seed(1);
+        Random random = new Random(seed);
+        History history = new History(new FeedFolder.HistoryStart(folder, 1, 99), 0, History.SEGMENT_LENGTH);
+        List<byte[]> expected = new ArrayList<>();
+        for (int seq = 1; seq <= 1_000; seq++) {
+            byte[] message = new byte[Math.min(EventStreamFormat.MAX_FRAME_LENGTH, 8 + random.nextInt(1_500))];
+            random.nextBytes(message);
+            new MessageHeaderEncoder().wrap(new UnsafeBuffer(message), 0).schemaId(0);
+            long timeNs = random.nextLong();
+            history.append(FIRM, seq, timeNs, seq & 0xFF, new UnsafeBuffer(message));
+            UnsafeBuffer record = new UnsafeBuffer(new byte[Records.MESSAGE + message.length]);
+            new Records().write(record, 0, seq, timeNs, seq & 0xFF, new UnsafeBuffer(message));
+            expected.add(record.byteArray());
+        }
+
+        List<byte[]> found = new ArrayList<>();
+        HistorySearch search = history.search(FIRM);
+        search.scan(search.segments().get(0), (record, ordinal) -> found.add(record.bytes()));
+
+        assertArrayEquals(expected.toArray(), found.toArray(), "seed " + seed);
+    }
+
+    /** The archive has the folder after {@code append(open(0), 1, 200)}, with uncompressed records and hash tables. */
+    @Test
+    void shouldContinueTheHistoryOfAnOlderRelease() throws IOException {
+        Files.createDirectories(folder.resolve("3"));
+        try (ZipInputStream zip =
+                new ZipInputStream(HistoryTest.class.getResourceAsStream("/uncompressed-history.zip"))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                Files.copy(zip, folder.resolve(entry.getName()));
+            }
+        }
+        List<Segment> older = Segment.in(folder.resolve("3"));
+        byte[] index = Files.readAllBytes(older.get(0).index());
+        Files.delete(older.get(1).index());
+
+        append(open(2_000), 201, 202);
+        History history = append(open(2_020), 203, 400);
+
+        for (long id = 1; id <= 150; id++) {
+            long orderId = id;
+            assertEquals(List.of(2 * id - 1, 2 * id + 100), order(history, terms -> terms.clOrdId(orderId)));
+        }
+        assertEquals(range(1, 400), past(history, 400, terms -> terms.fromSeq(1)));
+        assertArrayEquals(index, Files.readAllBytes(older.get(0).index()), "a sound index is not rebuilt");
     }
 
     @Test

@@ -48,7 +48,21 @@ class PublicBytesTest {
         assertNotEquals(one.packets, run(seed + 100, 1).packets);
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldNotDependOnWhenReadersCome(long seed) {
+        List<String> all = run(seed, 1).packets;
+        List<String> late = run(seed, 1, STEPS / 2).packets;
+
+        assertTrue(!late.isEmpty() && late.size() < all.size());
+        assertEquals(all.subList(all.size() - late.size(), all.size()), late, "seed " + seed);
+    }
+
     private static Run run(long seed, long secretSeed) {
+        return run(seed, secretSeed, 0);
+    }
+
+    private static Run run(long seed, long secretSeed, int firstReadStep) {
         Random open = new Random(seed);
         Random secret = new Random(seed * 31 + secretSeed);
         ReaderState state = new ReaderState();
@@ -58,6 +72,7 @@ class PublicBytesTest {
             packet.getBytes(0, bytes);
             packets.add(HexFormat.of().formatHex(bytes));
         });
+        state.wantPackets(firstReadStep == 0);
         EngineSession session = new EngineSession(new FrameReader(state.feed().input())::onFrame);
         session.open(GenesisParameters.of(7, ClockMode.FLOW, "OPERATOR"));
         session.transactTimeNs(0);
@@ -67,6 +82,7 @@ class PublicBytesTest {
         session.defineInstrument(1, "ABC", "", InstrumentKind.SPOT, 2, 1, 0, 1, 1, 1_000_000_000L);
         session.tradingPhase(1, TradingPhase.CONTINUOUS);
         for (int step = 1; step <= STEPS; step++) {
+            state.wantPackets(step >= firstReadStep);
             session.transactTimeNs(step);
             ReplicaLevel best = open.nextBoolean()
                     ? state.feed().book("ABC").bestBid()
