@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.codecs.internal.WakingIdle;
 import org.tallystick.perf.rig.Benchmark;
 import org.tallystick.perf.rig.Peer;
 import org.tallystick.perf.rig.Schedule;
@@ -18,6 +19,7 @@ final class SteadyLoad implements Peer.Answers {
     private static final int BURST = 32;
 
     private static final long GREATEST_RATE = TimeUnit.SECONDS.toNanos(1);
+    private static final long LONGEST_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final int CHUNK = 100_000;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
@@ -69,14 +71,26 @@ final class SteadyLoad implements Peer.Answers {
 
     /** Sends what is due, as far as it is taken, and reads answers. */
     void step() {
+        boolean isBackPressured = false;
         for (int i = 0; i < BURST && sent < end; i++) {
             long dueNs = schedule.dueNs(sent);
-            if (System.nanoTime() - dueNs < 0 || !peer.send(sent, dueNs)) {
+            boolean isDue = System.nanoTime() - dueNs >= 0;
+            if (!isDue || !peer.send(sent, dueNs)) {
+                isBackPressured = isDue;
                 break;
             }
             sent++;
         }
-        idle.idle(peer.poll());
+        int work = peer.poll();
+        if (work == 0 && !isBackPressured && sent < end && idle instanceof WakingIdle) {
+            // Its own sleep would last past the next message's time, which counts as latency.
+            long sleepNs = Math.min(LONGEST_SLEEP_NS, schedule.dueNs(sent) - System.nanoTime());
+            if (sleepNs > 0) {
+                WakingIdle.awaitDriver(idle, sleepNs, sleepNs);
+            }
+        } else {
+            idle.idle(work);
+        }
     }
 
     /** Reads until everything is answered, or for so long. */
