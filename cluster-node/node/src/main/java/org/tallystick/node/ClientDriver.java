@@ -4,8 +4,8 @@ import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import java.time.Duration;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import org.agrona.CloseHelper;
 import org.agrona.SystemUtil;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.codecs.JvmFlags;
@@ -37,10 +37,12 @@ public final class ClientDriver implements AutoCloseable {
 
     private final SharedMemory sharedMemory;
     private final MediaDriver driver;
-    private final Supplier<IdleStrategy> idle;
+    private Supplier<IdleStrategy> idle;
 
-    /** {@code waiting} gives what the clients of the launched driver do while they wait. */
-    private ClientDriver(MediaDriver.Context context, Function<MediaDriver, Supplier<IdleStrategy>> waiting) {
+    /** Null unless the driver sleeps until it is woken. */
+    private QuietDriver quiet;
+
+    private ClientDriver(MediaDriver.Context context) {
         SharedMemory.removeOrphans();
         sharedMemory = SharedMemory.take(context.aeronDirectoryName());
         try {
@@ -50,34 +52,36 @@ public final class ClientDriver implements AutoCloseable {
             throw e;
         }
         CrowdedSockets.install(driver);
-        idle = waiting.apply(driver);
     }
 
     /** Starts one on a thread of its own. Refuses a Java without the {@linkplain JvmFlags flags} that are needed. */
     public static ClientDriver launch(Threading threading) {
-        MediaDriver.Context context = context().threadingMode(ThreadingMode.SHARED);
         if (threading.sleepsUntilWoken()) {
-            QuietDriver quiet = new QuietDriver(context);
-            return new ClientDriver(context.sharedIdleStrategy(quiet), launched -> quiet::newClientIdle);
+            ClientDriver launched = launchDrivenQuietly();
+            launched.idle = launched.quiet::newClientIdle;
+            launched.quiet.start();
+            return launched;
         }
-        return new ClientDriver(
-                context.sharedIdleStrategy(threading.newIdleStrategy()), launched -> threading::newIdleStrategy);
+        ClientDriver launched = new ClientDriver(
+                context().threadingMode(ThreadingMode.SHARED).sharedIdleStrategy(threading.newIdleStrategy()));
+        launched.idle = threading::newIdleStrategy;
+        return launched;
     }
 
     /** Starts one without a thread, which works only when {@link #idleStrategy} does: its clients wait with that. */
     public static ClientDriver launchDriven() {
-        return new ClientDriver(context().threadingMode(ThreadingMode.INVOKER), launched -> {
-            IdleStrategy driving = new Driving(new DriverRounds(launched.sharedAgentInvoker()));
-            return () -> driving;
-        });
+        ClientDriver launched = new ClientDriver(context().threadingMode(ThreadingMode.INVOKER));
+        IdleStrategy driving = new Driving(new DriverRounds(launched.driver.sharedAgentInvoker()));
+        launched.idle = () -> driving;
+        return launched;
     }
 
     /** The same for clients that sleep until a datagram comes. They may be on several threads. */
     public static ClientDriver launchDrivenQuietly() {
-        return new ClientDriver(context().threadingMode(ThreadingMode.INVOKER), launched -> {
-            QuietDriver quiet = new QuietDriver(launched.context());
-            return () -> quiet.newDrivingIdle(launched.sharedAgentInvoker());
-        });
+        ClientDriver launched = new ClientDriver(context().threadingMode(ThreadingMode.INVOKER));
+        launched.quiet = new QuietDriver(launched.driver.context());
+        launched.idle = launched.quiet::newDrivingIdle;
+        return launched;
     }
 
     private static MediaDriver.Context context() {
@@ -114,6 +118,7 @@ public final class ClientDriver implements AutoCloseable {
 
     @Override
     public void close() {
+        CloseHelper.close(quiet);
         driver.close();
         sharedMemory.close();
     }

@@ -13,6 +13,9 @@ import org.tallystick.codecs.internal.Doorbell;
  * itself passed over: two that wait for one another would do so for ever, which after some time is a failure.
  */
 final class DutyCycle {
+    /** A part that has found nothing this often in a row waits for another thread, or for the network. */
+    private static final int WAITS_BEFORE_SLEEP = 8;
+
     /** Rings when a part on another thread may have got work. */
     final Doorbell worked = new Doorbell();
 
@@ -23,6 +26,11 @@ final class DutyCycle {
     private boolean isClosing;
     private boolean isToBeContinued;
     private int depth;
+
+    /** Null where a part that waits only yields. */
+    private Runnable sleep;
+
+    private int emptyWaits;
 
     /** {@code longestWait} is how long a part may wait within the wait of another. */
     DutyCycle(FailStop failStop, Duration longestWait) {
@@ -57,7 +65,13 @@ final class DutyCycle {
         throw new IllegalArgumentException("no part " + name);
     }
 
+    /** From now on a part that waits sleeps so, and the caller rings {@link #worked} for ordinary rounds. */
+    void sleepWith(Runnable untilWoken) {
+        sleep = untilWoken;
+    }
+
     int run() {
+        emptyWaits = 0;
         failStop.check();
         countRound();
         int work = 0;
@@ -72,7 +86,7 @@ final class DutyCycle {
             }
         }
         isToBeContinued = isMade;
-        if (work > 0) {
+        if (work > 0 && sleep == null) {
             worked.ring();
         }
         failStop.check();
@@ -93,6 +107,7 @@ final class DutyCycle {
     void end() {
         isClosing = true;
         parts.clear();
+        sleep = null;
     }
 
     /** Rounds made, those while a part waited included. For any thread. */
@@ -113,7 +128,6 @@ final class DutyCycle {
     private int runOthers() {
         check();
         checkWaits();
-        worked.ring();
         countRound();
         int work = 0;
         for (int i = 0; i < parts.size(); i++) {
@@ -218,8 +232,16 @@ final class DutyCycle {
         public void idle() {
             boolean isWaiting = !hasWorked;
             hasWorked = false;
-            if (runOthers() == 0 && isWaiting) {
+            if (isWaiting || sleep == null) {
+                worked.ring();
+            }
+            if (runOthers() > 0 || !isWaiting) {
+                emptyWaits = 0;
+            } else if (sleep == null) {
                 Thread.yield();
+            } else if (++emptyWaits >= WAITS_BEFORE_SLEEP) {
+                emptyWaits = 0;
+                sleep.run();
             }
         }
 

@@ -20,7 +20,7 @@ import org.tallystick.node.access.Gate;
 import org.tallystick.node.consensus.ClockRule;
 import org.tallystick.node.consensus.SteadyClock;
 import org.tallystick.node.counters.NodeTimes;
-import org.tallystick.node.driver.DatagramWait;
+import org.tallystick.node.driver.BatchInterval;
 import org.tallystick.node.driver.SharedMemory;
 import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.memory.MemoryWatch;
@@ -72,6 +72,7 @@ public final class ExchangeNode implements Agent {
     private boolean isScratch;
     private long beganNs;
     private long scrubRate = Scrubber.DEFAULT_RATE;
+    private Duration maxBatchInterval = BatchInterval.DEFAULT_LONGEST;
     private volatile Scrubber scrubber;
     private volatile boolean isStarted;
     private volatile Duration startTime;
@@ -232,6 +233,15 @@ public final class ExchangeNode implements Agent {
         scrubRate = rate;
     }
 
+    /** Before the start. */
+    void maxBatchInterval(Duration longest) {
+        maxBatchInterval = longest;
+    }
+
+    Duration maxBatchInterval() {
+        return maxBatchInterval;
+    }
+
     boolean hadLogAtStart() {
         return storage.logEndAtStart() > 0;
     }
@@ -268,10 +278,12 @@ public final class ExchangeNode implements Agent {
                 }
             }
             int work = parts.run();
-            if (config.threading().isOneThread()) {
-                times.onRound(System.nanoTime() - nowNs);
+            if (!config.threading().isOneThread()) {
+                return work;
             }
-            return work;
+            long endNs = System.nanoTime();
+            times.onRound(endNs - nowNs);
+            return loop() == null ? work : work + loop().finishRound(endNs);
         } catch (Throwable e) {
             throw failure(e);
         }
@@ -392,8 +404,9 @@ public final class ExchangeNode implements Agent {
         return parts.commands();
     }
 
-    DatagramWait datagrams() {
-        return parts.datagrams();
+    /** Null unless the node sleeps until it is woken. */
+    EventLoop loop() {
+        return parts.loop();
     }
 
     /** Snapshots since the start; the last may still be on its way to the archive. */

@@ -179,9 +179,13 @@ public final class NodeContexts {
         return aeron(name, driverInvoker, idle.get(), errorHandler);
     }
 
-    Aeron archiveAeron(AgentInvoker driverInvoker, ErrorHandler errorHandler) {
+    Aeron archiveAeron(AgentInvoker driverInvoker, EventLoop loop, ErrorHandler errorHandler) {
         return isArchiveApart()
-                ? aeron("archive", null, new OwnThreadIdle(idle.get(), nodeWork), errorHandler)
+                ? aeron(
+                        "archive",
+                        null,
+                        new OwnThreadIdle(loop == null ? idle.get() : loop.archiveWaits(idle.get()), nodeWork),
+                        errorHandler)
                 : aeron("archive", driverInvoker, errorHandler);
     }
 
@@ -204,8 +208,8 @@ public final class NodeContexts {
      * Whether the archive has a thread of its own where all else shares one: forcing to a disk takes milliseconds, on a busy
      * one hundreds of them, and a leader whose thread waits for that sends no heartbeats.
      */
-    private boolean isArchiveApart() {
-        return config.threading() == Threading.LOCAL
+    boolean isArchiveApart() {
+        return (config.threading() == Threading.LOCAL || config.threading() == Threading.AUTO)
                 && config.durability() == Durability.DISK
                 && !config.isSharedMemoryAlone();
     }

@@ -24,9 +24,8 @@ import org.tallystick.node.consensus.ClockRule;
 import org.tallystick.node.consensus.NodeDivergedException;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.NodeCounter;
-import org.tallystick.node.driver.FollowerNaps;
+import org.tallystick.node.driver.HeavyLoad;
 import org.tallystick.node.driver.HostNames;
-import org.tallystick.node.driver.QuietRest;
 import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.status.OwnStatus;
 import org.tallystick.node.status.StatusReader;
@@ -39,6 +38,9 @@ import org.tallystick.node.storage.StorageException;
 
 /** A process that is one node, until it is told to stop (SIGTERM, SIGINT) or fails; ends with an {@link ExitCode}. */
 public final class NodeMain {
+    /** Under a heavy load the leader has most to do, and a follower that only yields still takes its share of a core. */
+    private static final long FOLLOWER_NAP_NS = 100_000;
+
     private static final long CONSENT_POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final ClockRule clockRule;
@@ -60,6 +62,7 @@ public final class NodeMain {
     private Duration warmUp;
 
     private long scrubRate;
+    private Duration maxBatchInterval;
 
     private NodeMain(
             NodeConfig config,
@@ -100,6 +103,7 @@ public final class NodeMain {
     private static ExitCode run(String[] arguments, ServiceFactory service, RecordCopier copier, PrintStream out) {
         HostNames.shortenJvmCache();
         long scrubRate;
+        Duration maxBatchInterval;
         NodeConfig config;
         SettingsNote note;
         Duration warmUp;
@@ -115,6 +119,7 @@ public final class NodeMain {
                         .forEach(text -> out.println("tallystick node: " + text));
             }
             scrubRate = settings.scrubRate();
+            maxBatchInterval = settings.maxBatchInterval();
             config = settings.config();
             note = new SettingsNote(settings, config);
             clockRule = settings.clockRule();
@@ -125,6 +130,7 @@ public final class NodeMain {
         }
         NodeMain main = new NodeMain(config, note, warmUp, clockRule, service, copier, out);
         main.scrubRate = scrubRate;
+        main.maxBatchInterval = maxBatchInterval;
         return main.run();
     }
 
@@ -247,6 +253,7 @@ public final class NodeMain {
                 + (config.isSharedMemoryAlone() ? ", alone" : ", members " + config.members())
                 + "; " + AccessConfig.describe(config.access().areKeysRequired(config.self())));
         node.scrubRate(scrubRate);
+        node.maxBatchInterval(maxBatchInterval);
         try {
             if (!node.startAfter(() -> {
                 note.write(node.gate());
@@ -349,19 +356,19 @@ public final class NodeMain {
         boolean isSharingCores = config.threading() == Threading.LOCAL;
         boolean isCrowded =
                 isSharingCores && node.nodesOnHost() > Runtime.getRuntime().availableProcessors();
-        FollowerNaps naps = new FollowerNaps(System.nanoTime(), 0);
-        // Nothing would wake a node whose clients come over shared memory.
-        QuietRest rest = config.threading().sleepsUntilWoken() && !config.isSharedMemoryAlone()
-                ? new QuietRest(node.datagrams(), node.datagrams()::await, config.heartbeatTimeout(), System.nanoTime())
-                : null;
+        HeavyLoad load = new HeavyLoad(System.nanoTime(), 0);
+        EventLoop loop = node.loop();
+        if (loop != null) {
+            Sleeper.sharpenTimers();
+        }
         Consumer<String> warn = log::warn;
         while (!isStopping) {
             int work = node.doWork();
             long nowNs = System.nanoTime();
-            if (rest != null) {
-                rest.idle(work, node.commands(), node.isReady(), nowNs);
-            } else if (isCrowded && work == 0 && naps.isDue(nowNs, node.commands()) && !node.isLeader()) {
-                Sleeper.current().sleep(FollowerNaps.NAP_NS);
+            if (loop != null) {
+                loop.idle(work, nowNs);
+            } else if (isCrowded && work == 0 && load.isPresent(nowNs, node.commands()) && !node.isLeader()) {
+                Sleeper.current().sleep(FOLLOWER_NAP_NS);
             } else {
                 idle.idle(isSharingCores && !node.isToBeContinued() ? 0 : work);
             }

@@ -30,7 +30,6 @@ import org.tallystick.node.consensus.OwnConnection;
 import org.tallystick.node.consensus.RulesStatement;
 import org.tallystick.node.consensus.TermGuard;
 import org.tallystick.node.driver.CrowdedSockets;
-import org.tallystick.node.driver.DatagramWait;
 import org.tallystick.node.driver.DriverRounds;
 import org.tallystick.node.driver.LastDatagrams;
 import org.tallystick.node.internal.AgentThreads;
@@ -50,6 +49,7 @@ final class NodeParts {
     private static final int DRIVER_EVERY = 8;
 
     private static final String DRIVER = "the media driver";
+    private static final String SENDER = "the media driver's sender";
     private static final String ARCHIVE = "the archive";
     private static final String SERVICE = "the service container";
     /** Of the log, for an order that travels alone. */
@@ -78,6 +78,9 @@ final class NodeParts {
 
     /** Null if the driver has its own threads, or uses only shared memory, which it drains in one round. */
     private DriverRounds driverRounds;
+
+    /** Null unless the node sleeps until it is woken. */
+    private EventLoop loop;
 
     private Archive archive;
     private ClusteredServiceContainer container;
@@ -119,7 +122,7 @@ final class NodeParts {
     /** Closes what was launched. In a handover, the other members learn of it at once. */
     void close(ErrorHandler warn, boolean isHandover, boolean wasLeader) {
         LastDatagrams last = isHandover ? new LastDatagrams(driver) : null;
-        dutyCycle.beginClosing(DRIVER, ARCHIVE);
+        dutyCycle.beginClosing(DRIVER, SENDER, ARCHIVE);
         CloseHelper.closeAll(warn, rules, ownConnection, container);
         if (isHandover && wasLeader) {
             CloseHelper.close(warn, last::sendData);
@@ -129,7 +132,7 @@ final class NodeParts {
             CloseHelper.close(warn, last::sendEnds);
         }
         dutyCycle.end();
-        CloseHelper.closeAll(warn, archive, isHandover ? last::sendEnds : null, driver);
+        CloseHelper.closeAll(warn, archive, isHandover ? last::sendEnds : null, loop, driver);
     }
 
     ConsensusModule.Context consensus() {
@@ -159,8 +162,8 @@ final class NodeParts {
         return exchangeService == null ? node.commitPosition() / BYTES_A_COMMAND : exchangeService.commands();
     }
 
-    DatagramWait datagrams() {
-        return new DatagramWait(driver.context());
+    EventLoop loop() {
+        return loop;
     }
 
     void launchDriver(NodeContexts contexts, InetAddress ownAddress) {
@@ -169,6 +172,11 @@ final class NodeParts {
         AgentInvoker driverInvoker = driver.sharedAgentInvoker();
         if (driverInvoker != null && config.isSharedMemoryAlone()) {
             dutyCycle.addServing(DRIVER, DRIVER_EVERY, step(driverInvoker, driverInvoker::invoke));
+        } else if (config.threading().sleepsUntilWoken()) {
+            loop = new EventLoop(node, driver.context(), contexts.isArchiveApart() ? dutyCycle.worked : null);
+            dutyCycle.addServing(DRIVER, 1, step(driverInvoker, loop::receive));
+            dutyCycle.addServing(SENDER, 1, loop::flush);
+            dutyCycle.sleepWith(loop::awaitOthers);
         } else if (driverInvoker != null) {
             driverRounds = new DriverRounds(driverInvoker);
             dutyCycle.addServing(DRIVER, 1, step(driverInvoker, driverRounds::run));
@@ -186,7 +194,7 @@ final class NodeParts {
     }
 
     private void launchArchive(NodeContexts contexts, NodeStorage storage) {
-        Aeron archiveAeron = contexts.archiveAeron(driver.sharedAgentInvoker(), failStop.tolerant(ARCHIVE));
+        Aeron archiveAeron = contexts.archiveAeron(driver.sharedAgentInvoker(), loop, failStop.tolerant(ARCHIVE));
         Consumer<Agent> hooks = conductor -> {
             timeSyncs(new RecordingInternals(conductor));
             if (storage.isSynced && otherService == null) {
@@ -195,6 +203,9 @@ final class NodeParts {
         };
         Archive.Context context = contexts.archive(archiveAeron, failStop.tolerant(ARCHIVE));
         context.threadFactory(AgentThreads.beforeStart(context.threadFactory(), hooks));
+        if (loop != null) {
+            loop.prepare(context);
+        }
         archive = ArchiveGuard.launch(context, node.gate(), NodeContexts.ownStreams()::contains);
         AgentInvoker archiveInvoker = archive.invoker();
         if (archiveInvoker != null) {
@@ -280,17 +291,21 @@ final class NodeParts {
             if (consensus.dutyCycleTracker() instanceof TermGuard guard) {
                 guard.install(consensusInvoker.agent());
             }
+            IntSupplier module = () -> mayDeadlock()
+                    ? 0
+                    : consensusInvoker.invoke() + node.gate().throttle().takeWork();
             dutyCycle.add(
-                    CONSENSUS,
-                    1,
-                    step(
-                            consensusInvoker,
-                            () -> mayDeadlock()
-                                    ? 0
-                                    : consensusInvoker.invoke()
-                                            + node.gate().throttle().takeWork()));
+                    CONSENSUS, 1, step(consensusInvoker, loop == null ? module : () -> loop.runConsensus(module)));
             // What the consensus module commits is applied in the same round.
             dutyCycle.moveToEnd(SERVICE);
+        }
+        if (loop != null) {
+            loop.onLaunched(consensusInvoker.agent(), archive.context());
+            // Reports and the log leave in that round too, before anything is written to a file.
+            dutyCycle.moveToEnd(SENDER);
+            if (archive.invoker() != null) {
+                dutyCycle.moveToEnd(ARCHIVE);
+            }
         }
     }
 

@@ -74,6 +74,12 @@ public final class NodeSettings {
                 "the last five",
                 "five cores",
                 "cores of sender, receiver, archive, consensus module and service with threading=dedicated"),
+        MAX_BATCH_INTERVAL(
+                "maxBatchInterval",
+                "duration",
+                "2ms",
+                "off, or up to 10ms",
+                "longest mean interval at which a leader with threading=auto paces its syncs"),
         HEARTBEAT_TIMEOUT(
                 "heartbeatTimeout",
                 "duration",
@@ -240,6 +246,7 @@ public final class NodeSettings {
         settings.readEnvironment(environment);
         settings.readSystem(system);
         settings.scrubRate();
+        settings.maxBatchInterval();
         settings.warmUp();
         settings.clockRule();
         return settings;
@@ -262,6 +269,10 @@ public final class NodeSettings {
 
     private Duration durationOrOff(Key key, String least, String greatest) {
         return "off".equals(values.get(key)) ? Duration.ZERO : durationOf(key, key.defaultValue, least, greatest);
+    }
+
+    Duration maxBatchInterval() {
+        return durationOrOff(Key.MAX_BATCH_INTERVAL, "0", "10ms");
     }
 
     long scrubRate() {

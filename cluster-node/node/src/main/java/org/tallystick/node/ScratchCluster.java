@@ -12,6 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.codecs.internal.Sleeper;
 import org.tallystick.codecs.internal.StatedSchema;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.node.access.AccessConfig;
@@ -25,6 +26,7 @@ import org.tallystick.node.warmup.SampleTraders;
 final class ScratchCluster implements AutoCloseable {
     private static final int MOST_MEMBERS = 3;
     private static final int TERM_LENGTH = 256 << 10;
+    private static final int ROUNDS_A_SLEEP = 127;
     private static final int MAX_CONNECTIONS = 64;
     private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(1);
 
@@ -39,6 +41,8 @@ final class ScratchCluster implements AutoCloseable {
     private final SigningKey key = SigningKey.generate();
     private final NodeLog silence =
             NodeLog.toStream(0, new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+
+    private long rounds;
 
     /** Once {@code isOver} holds, a member's next round throws, also where one of its parts waits for another. */
     ScratchCluster(NodeConfig real, Path folder, BooleanSupplier isOver) {
@@ -111,7 +115,20 @@ final class ScratchCluster implements AutoCloseable {
     int doWork() {
         int work = 0;
         for (ExchangeNode node : nodes) {
-            work += node == null ? 0 : node.doWork();
+            work += node == null ? 0 : runRound(node);
+        }
+        return work;
+    }
+
+    /** It ends as a real round does, but nearly all sleeps are cancelled, because the other members need the thread. */
+    private int runRound(ExchangeNode node) {
+        int work = node.doWork();
+        if (node.loop() != null) {
+            rounds++;
+            if (rounds % ROUNDS_A_SLEEP != 0) {
+                Sleeper.current().wake();
+            }
+            node.loop().idle(work, System.nanoTime());
         }
         return work;
     }

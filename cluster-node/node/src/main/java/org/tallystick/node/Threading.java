@@ -39,7 +39,8 @@ public enum Threading {
     public IdleStrategy newIdleStrategy() {
         return switch (this) {
             case LOCAL -> YieldingIdleStrategy.INSTANCE;
-            case AUTO, QUIET -> new BackoffIdleStrategy(2, 2, 500_000, 4_000_000);
+            case AUTO -> new BackoffIdleStrategy(100, 100, 1_000, 1_000_000);
+            case QUIET -> new BackoffIdleStrategy(2, 2, 500_000, 4_000_000);
             case DEDICATED -> BusySpinIdleStrategy.INSTANCE;
         };
     }

@@ -40,6 +40,8 @@ public final class Sleeper {
 
     private long paidUntilNs = System.nanoTime();
 
+    private long sleeps;
+
     private Sleeper() {}
 
     /** {@return that of the calling thread} */
@@ -96,8 +98,26 @@ public final class Sleeper {
         return sleep(selector, key -> {}, timeoutNs);
     }
 
+    /**
+     * The same for a caller that wants to know which channels are ready. An early return may report none.
+     *
+     * @param selector  whose ready channels end the sleep
+     * @param onReady   gets their keys
+     * @param timeoutNs the longest sleep; whole milliseconds, and at least one
+     * @return whether anything but time has ended it
+     */
+    public boolean sleepIn(Selector selector, Consumer<SelectionKey> onReady, long timeoutNs) {
+        return sleep(selector, onReady, timeoutNs);
+    }
+
+    /** {@return how often the thread has gone to sleep here} For its own thread. */
+    public long sleeps() {
+        return sleeps;
+    }
+
     private boolean sleep(Selector selector, Consumer<SelectionKey> onReady, long timeoutNs) {
         boolean isReady = false;
+        sleeps++;
         blockedIn = selector;
         if (state.get() == AWAKE && !payForSleep()) {
             LockSupport.parkNanos(NAP_NS);

@@ -51,7 +51,7 @@ final class ClusterDeployment implements Deployment {
     private boolean staysAwake;
     private long heldTerm;
 
-    /** Starts the cluster and puts it to rest; with {@link Threading#LOCAL} the client drives its own media driver. */
+    /** Starts the cluster and puts it to rest; with {@code AUTO} or {@code LOCAL} the client drives its own media driver. */
     ClusterDeployment(LocalClusterConfig config, Threading clientThreading) {
         this.clientThreading = clientThreading;
         cluster = LocalCluster.start(config);
@@ -67,8 +67,11 @@ final class ClusterDeployment implements Deployment {
     public Access enter() throws IOException {
         resume();
         awaitCalm();
-        driver =
-                clientThreading == Threading.LOCAL ? ClientDriver.launchDriven() : ClientDriver.launch(clientThreading);
+        driver = switch (clientThreading) {
+            case LOCAL -> ClientDriver.launchDriven();
+            case AUTO -> ClientDriver.launchDrivenQuietly();
+            case QUIET, DEDICATED -> ClientDriver.launch(clientThreading);
+        };
         return access(cluster, driver);
     }
 

@@ -3,6 +3,7 @@ package org.tallystick.perf.rig;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.codecs.internal.Sleeper;
 
 /** Keeps a window of messages under way and sends the next when one is answered: the highest rate of a peer. */
 public final class ClosedLoop {
@@ -14,6 +15,7 @@ public final class ClosedLoop {
 
     private static final int ROUNDS_BEFORE_A_NAP = 4;
 
+    private final Sleeper sleeper = Sleeper.current();
     private final Peer peer;
     private final IdleStrategy idle;
     private final int window;
@@ -71,8 +73,9 @@ public final class ClosedLoop {
                 number++;
             }
             int work = (int) (number - first) + peer.poll();
+            long sleeps = sleeper.sleeps();
             idle.idle(work);
-            roundsWithoutWork = work > 0 ? 0 : roundsWithoutWork + 1;
+            roundsWithoutWork = work > 0 || sleeper.sleeps() != sleeps ? 0 : roundsWithoutWork + 1;
             if (roundsWithoutWork >= ROUNDS_BEFORE_A_NAP) {
                 roundsWithoutWork = 0;
                 LockSupport.parkNanos(NAP_NS);

@@ -20,13 +20,13 @@ public final class OpenLoop {
         Schedule schedule = new Schedule(System.nanoTime() + LEAD_NS, round.ratePerSecond());
         long endNs = schedule.dueNs(count);
         RoundRecorder recorder = new RoundRecorder(schedule::dueNs, round, schedule.dueNs(warmUpCount), endNs, count);
-        try {
+        try (Metronome metronome = new Metronome(schedule, idle)) {
             peer.begin(recorder, count);
             long giveUpNs = endNs + round.grace().toNanos();
-            send(peer, idle, schedule, recorder, 0, warmUpCount, giveUpNs);
+            send(peer, metronome, schedule, recorder, 0, warmUpCount, giveUpNs);
             peer.onSteadyBegin();
             recorder.beginSteady();
-            send(peer, idle, schedule, recorder, warmUpCount, count, giveUpNs);
+            send(peer, metronome, schedule, recorder, warmUpCount, count, giveUpNs);
             recorder.endSteady();
             peer.onSteadyEnd();
             awaitAnswers(peer, idle, recorder, round);
@@ -39,7 +39,7 @@ public final class OpenLoop {
     /** Gives up after {@code giveUpNs}: the round has failed. */
     private static void send(
             Peer peer,
-            IdleStrategy idle,
+            Metronome metronome,
             Schedule schedule,
             RoundRecorder recorder,
             long from,
@@ -60,7 +60,7 @@ public final class OpenLoop {
                 recorder.onSent(dueNs);
                 number++;
             }
-            idle.idle((int) (number - first) + peer.poll());
+            metronome.idle((int) (number - first) + peer.poll(), schedule.dueNs(number));
         }
     }
 

@@ -11,12 +11,15 @@ import org.tallystick.codecs.internal.Sleeper;
  */
 public final class OwnThreadIdle implements IdleStrategy {
     /** For its timers, and for other processes that use the node's shared memory. */
-    private static final long LONGEST_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long LONGEST_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(32);
+
+    private static final long SHORTEST_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final Thread launcher = Thread.currentThread();
     private final Sleeper node = Sleeper.current();
     private final IdleStrategy launching;
     private final Doorbell nodeWork;
+    private long sleepNs = SHORTEST_SLEEP_NS;
 
     public OwnThreadIdle(IdleStrategy launching, Doorbell nodeWork) {
         this.launching = launching;
@@ -29,13 +32,17 @@ public final class OwnThreadIdle implements IdleStrategy {
             launching.idle(workCount);
         } else if (workCount > 0) {
             node.wake();
-        } else {
-            nodeWork.listen().sleep(LONGEST_SLEEP_NS);
+            sleepNs = SHORTEST_SLEEP_NS;
+        } else if (!nodeWork.listen().sleep(sleepNs)) {
+            sleepNs = Math.min(LONGEST_SLEEP_NS, 2 * sleepNs);
         }
     }
 
+    /** Aeron waits so for the media driver, which the node's thread runs. */
     @Override
     public void idle() {
+        node.wake();
+        sleepNs = SHORTEST_SLEEP_NS;
         idle(0);
     }
 

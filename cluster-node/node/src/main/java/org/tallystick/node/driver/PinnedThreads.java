@@ -28,7 +28,7 @@ public final class PinnedThreads {
         if (named.isEmpty()) {
             if (allowed.size() <= COUNT) {
                 throw new IllegalStateException("threading DEDICATED takes " + COUNT + " cores and one to spare, this"
-                        + " process may use " + allowed.size() + ": name cores with 'cpus', or choose LOCAL or QUIET");
+                        + " process may use " + allowed.size() + ": name cores with 'cpus', or choose AUTO");
             }
             return new PinnedThreads(allowed.subList(allowed.size() - COUNT, allowed.size()));
         }

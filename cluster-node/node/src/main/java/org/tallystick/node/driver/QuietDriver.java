@@ -1,42 +1,57 @@
 package org.tallystick.node.driver;
 
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.status.SystemCounterDescriptor;
 import java.nio.channels.Selector;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
-import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.status.AtomicCounter;
 import org.tallystick.codecs.internal.Doorbell;
 import org.tallystick.codecs.internal.DrivenDriver;
 import org.tallystick.codecs.internal.WakingIdle;
-import org.tallystick.node.internal.DriverSelectors;
 
 /**
- * What the thread that runs a client's media driver does between its rounds. It sleeps until a datagram comes or a client
+ * Runs a client's media driver, on its own thread or on those of its clients. It sleeps until a datagram arrives or a client
  * rings, and it wakes the clients when it has something for them.
  */
-public final class QuietDriver implements IdleStrategy {
+public final class QuietDriver implements AutoCloseable {
+    /** For clients that do not ring. */
+    private static final long LONGEST_SLEEP_MS = 4;
+
     /** Once its clients ring, only its own timers need a timeout. */
     private static final long LONGEST_REST_MS = 10;
-    /** A round moves one datagram of each stream. This many rounds carry all that a client writes in one poll. */
+
+    /** Enough for all that a client writes, or asks of the driver, in one poll. */
     private static final int MOST_ROUNDS = 1024;
 
     private final MediaDriver.Context context;
+    private final DriverPump pump;
     private final Doorbell arrivals = new Doorbell();
     private final Doorbell requests = new Doorbell();
     private final ReentrantLock driving = new ReentrantLock();
-    private volatile long longestMs = DatagramWait.LONGEST_SLEEP_MS;
-    private DatagramWait datagrams;
-    private AtomicCounter bytesSent;
-    private AtomicCounter bytesReceived;
-    private long sentBefore;
-    private long receivedBefore;
+    private volatile long longestMs = LONGEST_SLEEP_MS;
+    private volatile boolean isClosed;
+    private long sleepMs = 1;
 
-    /** The driver need not be launched yet. */
+    /** The driver has no thread, and has not run yet. */
     public QuietDriver(MediaDriver.Context context) {
         this.context = context;
+        pump = new DriverPump(context, stream -> true);
+    }
+
+    /** Gives the driver its own thread. */
+    public void start() {
+        new Thread(this::run, "client-driver").start();
+    }
+
+    private void run() {
+        driving.lock();
+        try {
+            while (!isClosed && !Thread.currentThread().isInterrupted()) {
+                driveOrSleep(0);
+            }
+        } finally {
+            driving.unlock();
+        }
     }
 
     /** For one client of a driver that has its own thread. */
@@ -46,43 +61,56 @@ public final class QuietDriver implements IdleStrategy {
     }
 
     /** For one client of a driver without a thread. It runs the driver, unless another client does just then. */
-    public IdleStrategy newDrivingIdle(AgentInvoker driver) {
-        return new Driving(driver, newClientIdle());
+    public IdleStrategy newDrivingIdle() {
+        return new Driving(newClientIdle());
     }
 
-    @Override
-    public void idle(int workCount) {
-        if (datagrams == null) {
-            datagrams = new DatagramWait(context);
-            bytesSent = context.systemCounters().get(SystemCounterDescriptor.BYTES_SENT);
-            bytesReceived = context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED);
+    private void driveOrSleep(int clientWork) {
+        requests.listen();
+        if (drive() + clientWork > 0) {
+            sleepMs = 1;
+        } else if (!isClosed && !pump.await(sleepMs)) {
+            sleepMs = Math.min(longestMs, 2 * sleepMs);
+        } else {
+            drive();
         }
-        long sent = bytesSent.get() - sentBefore;
-        sentBefore += sent;
-        // Sending counts its bytes, and one for the publication's new limit. Neither concerns a client. The work count
-        // leaves out what CrowdedSockets reads.
-        if (workCount > sent + Long.signum(sent) || bytesReceived.get() != receivedBefore) {
-            receivedBefore = bytesReceived.get();
+    }
+
+    private int drive() {
+        if (isClosed) {
+            return 0;
+        }
+        long receivedBefore = pump.bytesReceived();
+        boolean hadCommands = pump.streams.hasCommands();
+        int work = pump.send() + pump.receive();
+        int rounds = 0;
+        do {
+            work += pump.send() + pump.maintain();
+        } while (pump.streams.hasCommands() && ++rounds < MOST_ROUNDS);
+        // Much work may have made room for a client under back pressure.
+        if (hadCommands || rounds > 0 || pump.bytesReceived() != receivedBefore || work >= context.mtuLength() / 2) {
             arrivals.ring();
         }
-        requests.listen();
-        datagrams.idle(workCount, longestMs);
+        return work;
     }
 
+    /** Returns when no thread runs the driver any more. Call it before the driver closes. */
     @Override
-    public void idle() {
-        idle(0);
+    public void close() {
+        isClosed = true;
+        requests.ring();
+        driving.lock();
+        try {
+            pump.close();
+        } finally {
+            driving.unlock();
+        }
     }
-
-    @Override
-    public void reset() {}
 
     private final class Driving implements IdleStrategy, DrivenDriver {
-        private final AgentInvoker driver;
         private final IdleStrategy waiting;
 
-        Driving(AgentInvoker driver, IdleStrategy waiting) {
-            this.driver = driver;
+        Driving(IdleStrategy waiting) {
             this.waiting = waiting;
         }
 
@@ -90,7 +118,7 @@ public final class QuietDriver implements IdleStrategy {
         public void idle(int workCount) {
             if (driving.tryLock()) {
                 try {
-                    QuietDriver.this.idle(workCount + drain());
+                    driveOrSleep(workCount);
                 } finally {
                     driving.unlock();
                 }
@@ -106,7 +134,12 @@ public final class QuietDriver implements IdleStrategy {
         public int drive() {
             driving.lock();
             try {
-                return drain();
+                if (isClosed) {
+                    return 0;
+                }
+                pump.select();
+                int work = QuietDriver.this.drive();
+                return work > 0 ? work : pump.beforeSleep();
             } finally {
                 driving.unlock();
             }
@@ -114,17 +147,7 @@ public final class QuietDriver implements IdleStrategy {
 
         @Override
         public List<Selector> selectors() {
-            return List.of(DriverSelectors.ofReceiver(context), DriverSelectors.ofSender(context));
-        }
-
-        private int drain() {
-            int work = 0;
-            int last = 1;
-            for (int i = 0; i < MOST_ROUNDS && last > 0; i++) {
-                last = driver.invoke();
-                work += last;
-            }
-            return work;
+            return List.of(pump.selector());
         }
 
         @Override

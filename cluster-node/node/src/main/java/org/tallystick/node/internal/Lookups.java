@@ -1,5 +1,7 @@
 package org.tallystick.node.internal;
 
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -33,6 +35,20 @@ final class Lookups {
             method.setAccessible(true);
             return method;
         });
+    }
+
+    /** For a hot path, on which {@link #call} would allocate. */
+    MethodHandle handle(String className, String name, Class<?>... parameters) {
+        Method method = method(className, name, parameters);
+        return method == null
+                ? null
+                : resolve(className, name, owner -> MethodHandles.lookup().unreflect(method));
+    }
+
+    /** Throws what a handle has thrown. It never returns. */
+    static RuntimeException rethrow(Throwable thrown) {
+        LangUtil.rethrowUnchecked(thrown);
+        return new IllegalStateException(thrown);
     }
 
     Object constant(String className, String name) {
@@ -87,6 +103,14 @@ final class Lookups {
     static boolean getBoolean(Field field, Object owner) {
         try {
             return field.getBoolean(owner);
+        } catch (IllegalAccessException e) {
+            throw unusable(List.of(e));
+        }
+    }
+
+    static void setInt(Field field, Object owner, int value) {
+        try {
+            field.setInt(owner, value);
         } catch (IllegalAccessException e) {
             throw unusable(List.of(e));
         }

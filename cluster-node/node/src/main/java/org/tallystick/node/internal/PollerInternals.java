@@ -27,7 +27,7 @@ public final class PollerInternals {
     public final TrackerSlot tracker;
     public final UdpTransportPoller poller;
 
-    private final Agent agent;
+    final Agent agent;
     private final Field streams;
 
     private PollerInternals(Agent agent, Field tracker, Field poller, Field streams) {
@@ -49,7 +49,11 @@ public final class PollerInternals {
         return new PollerInternals(sender, SENDER_TRACKER, CONTROL, PUBLICATIONS);
     }
 
+    <T> T[] streams() {
+        return Lookups.get(streams, agent);
+    }
+
     public int streamCount() {
-        return Lookups.<Object[]>get(streams, agent).length;
+        return streams().length;
     }
 }

@@ -17,6 +17,7 @@ public final class RecordingInternals {
     private static final Lookups LOOKUPS = new Lookups();
     private static final Field TRACKER = LOOKUPS.field(CONDUCTOR, "dutyCycleTracker", DutyCycleTracker.class);
     private static final Field SESSIONS = LOOKUPS.field(CONDUCTOR, "recordingSessionByIdMap", Long2ObjectHashMap.class);
+    private static final Field BLOCK_LENGTH = LOOKUPS.field(SESSION, "blockLengthLimit", int.class);
     private static final Field IMAGE = LOOKUPS.field(SESSION, "image", Image.class);
     private static final Field WRITER = LOOKUPS.field(SESSION, "recordingWriter", Object.class);
     private static final Field FORCE_WRITES = LOOKUPS.field(WRITER_CLASS, "forceWrites", boolean.class);
@@ -30,6 +31,16 @@ public final class RecordingInternals {
         LOOKUPS.require();
         tracker = new TrackerSlot(TRACKER, conductor);
         sessions = Lookups.get(SESSIONS, conductor);
+    }
+
+    /** Lets the next write of a stream's recording end at a position at the latest, and take at most so many bytes. */
+    public void limitNextWrite(int streamId, long position, int length) {
+        for (Object session : sessions.values()) {
+            Image image = Lookups.get(IMAGE, session);
+            if (image.subscription().streamId() == streamId) {
+                Lookups.setInt(BLOCK_LENGTH, session, (int) Math.max(0, Math.min(length, position - image.position())));
+            }
+        }
     }
 
     /** Stops forcing the writes of a stream's recording if it has reached a position, and returns whether it has. */

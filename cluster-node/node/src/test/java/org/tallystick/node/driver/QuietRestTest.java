@@ -76,7 +76,7 @@ final class QuietRestTest {
     }
 
     private void start(Duration heartbeatTimeout) {
-        rest = new QuietRest(new ShortSleeps(), this::awaitDatagram, heartbeatTimeout, nowNs);
+        rest = new QuietRest(new ShortSleeps()::idle, this::awaitDatagram, heartbeatTimeout, nowNs);
     }
 
     private void awaitDatagram(long ms) {
