@@ -17,16 +17,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.tallystick.embedded.EmbeddedConfig;
-import org.tallystick.embedded.EmbeddedConfig.Threading;
 import org.tallystick.flow.JsonFile;
 import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.generate.FlowProfile;
-import org.tallystick.flow.run.EmbeddedAccess;
 import org.tallystick.flow.run.EngineRunner;
 import org.tallystick.flow.run.FlowRun;
 import org.tallystick.flow.run.RunSummary;
-import org.tallystick.flow.run.SessionRunner;
 import org.tallystick.node.Durability;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Figures;
@@ -43,12 +39,13 @@ import picocli.CommandLine.Option;
             "Runs a generated trading day and shows the market.",
             "The day has an opening auction, continuous trading, a halt and a closing auction. It goes through an",
             "exchange in this process, with client session, Raft log, engine and recorded event stream, and then",
-            "through the engine alone: both must give the same market and the same trades."
+            "through the engine alone: both must give the same market and the same trades.",
+            "It first warms up the JVM for ten seconds, or less with a smaller --count."
         },
         exitCodeList = {"0:done, and both agree", "1:the demo failed or the two differ"})
 public final class DemoCommand extends TallyCommand {
     @Option(names = "--count", paramLabel = "N", description = "Commands of the day; default: ${DEFAULT-VALUE}.")
-    private long count = 40_000;
+    private long count = DemoRuns.DEFAULT_COUNT;
 
     @Option(names = "--seed", paramLabel = "N", description = "Any 64-bit number; default: ${DEFAULT-VALUE}.")
     private long seed = 1;
@@ -84,7 +81,7 @@ public final class DemoCommand extends TallyCommand {
             description = "Port of --web; default: 8080, or any if that is taken.")
     private Integer port;
 
-    /** The day at one durability level: at full speed, which warms up what the paced run then measures, and paced. */
+    /** The day at one durability level: at full speed for the throughput, and paced for the round trips. */
     private record Measured(String level, RunSummary fast, RunSummary paced) {}
 
     @Override
@@ -108,12 +105,23 @@ public final class DemoCommand extends TallyCommand {
         int instruments = generator.instruments().count();
         say("A day of %,d commands in %d instruments, seed %d: %s", count, instruments, seed, flow);
         List<Measured> measured = new ArrayList<>();
-        for (Durability level :
-                durability == null ? List.of(Durability.MEMORY, Durability.DISK) : List.of(durability)) {
-            String name = level.name().toLowerCase(Locale.ROOT);
-            RunSummary fast = embedded(run.into("fast-" + name), level, 0, name + ", as fast as possible");
-            RunSummary paced = embedded(run.into(name), level, rate, name + ", " + rate + " a second");
-            measured.add(new Measured(name, fast, paced));
+        List<Durability> levels =
+                durability == null ? List.of(Durability.MEMORY, Durability.DISK) : List.of(durability);
+        long warmUpCommands;
+        try (Progress progress = progress("warming up", "")) {
+            DemoRuns runs = new DemoRuns(progress);
+            warmUpCommands = runs.warmUp(out, count, seed, levels.get(levels.size() - 1));
+            progress.clear();
+            say(
+                    "Warmed up with %,d commands on throwaway exchanges; the figures count every command of the day",
+                    warmUpCommands);
+            for (Durability level : levels) {
+                String name = level.name().toLowerCase(Locale.ROOT);
+                RunSummary fast = runs.measure(
+                        run.into("fast-" + name), level, DemoRuns.FULL_SPEED, name + ", as fast as possible");
+                RunSummary paced = runs.measure(run.into(name), level, rate, name + ", " + rate + " a second");
+                measured.add(new Measured(name, fast, paced));
+            }
         }
         RunSummary engine = new EngineRunner(run.into("engine"), (stage, done, total) -> {}).run();
 
@@ -121,17 +129,9 @@ public final class DemoCommand extends TallyCommand {
         report(measured, engine);
         boolean agree = agree(measured, engine);
         if (json != null) {
-            write(measured, engine, agree);
+            write(measured, engine, agree, warmUpCommands);
         }
         return agree ? ExitCodes.DONE : ExitCodes.FAILED;
-    }
-
-    private RunSummary embedded(FlowRun run, Durability level, long perSecond, String job) throws IOException {
-        EmbeddedConfig config = new EmbeddedConfig(null, level, Threading.CALLER);
-        try (Progress progress = progress(job, "bytes")) {
-            FlowRun.Listener listener = (stage, done, total) -> progress.showFlow(job + ", " + stage, done, total);
-            return new SessionRunner(run, () -> new EmbeddedAccess(config), perSecond, listener).run();
-        }
     }
 
     private void report(List<Measured> measured, RunSummary engine) {
@@ -144,7 +144,10 @@ public final class DemoCommand extends TallyCommand {
         for (Measured at : measured) {
             say("  %-8s  %s", at.level(), Figures.percentiles(at.paced().log().roundTripsNs(), 50, 90, 99, 99.9));
         }
-        say("%nThroughput  'tally bench throughput' measures it; this run ends before the JVM has warmed up");
+        say("%nThroughput  the same day at full speed; the client and one node share a thread, without a network");
+        for (Measured at : measured) {
+            say("            %,d commands a second with %s", at.fast().commandsPerSecond(), at.level());
+        }
         say("%nDurability  memory: a command survives the death of the process; disk: also that of the machine");
         say("Files       %s: trades.csv, book.csv, summary.json of each run", out);
     }
@@ -174,7 +177,8 @@ public final class DemoCommand extends TallyCommand {
                 == -1;
     }
 
-    private void write(List<Measured> measured, RunSummary engine, boolean agree) throws IOException {
+    private void write(List<Measured> measured, RunSummary engine, boolean agree, long warmUpCommands)
+            throws IOException {
         Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("rate_per_second", rate);
         for (Measured at : measured) {
@@ -183,6 +187,7 @@ public final class DemoCommand extends TallyCommand {
         }
         figures.put("engine", engine);
         figures.put("agree", agree);
+        figures.put("warm_up_commands", warmUpCommands);
         JsonFile.write(json, figures);
     }
 
