@@ -23,8 +23,11 @@ final class DemoRuns {
     /** For a day of the default size or larger. A smaller day gets its share. */
     private static final long WARM_UP_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Slow enough for single commands and idle rounds, which a run at full speed never shows the compiler. */
-    private static final long WARM_UP_RATE = 60_000;
+    /**
+     * Paced runs show the compiler single commands and idle rounds. The slower one lasts over a second, so it also has a
+     * keep-alive.
+     */
+    private static final long[] WARM_UP_RATES = {35_000, FULL_SPEED, 80_000, FULL_SPEED};
 
     /** The thread that draws the progress also drives the exchange, so each drawing delays a few commands. */
     private static final long DRAW_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
@@ -57,7 +60,7 @@ final class DemoRuns {
             FlowRun day = new FlowRun(flow, instruments, folder, 0);
             long sent = run(day, strongest, FULL_SPEED, display).rows();
             for (int round = 0; System.nanoTime() - beganNs < durationNs; round++) {
-                long rate = round % 2 == 0 ? WARM_UP_RATE : FULL_SPEED;
+                long rate = WARM_UP_RATES[round % WARM_UP_RATES.length];
                 sent += run(day, Durability.MEMORY, rate, display).rows();
             }
             return sent;
