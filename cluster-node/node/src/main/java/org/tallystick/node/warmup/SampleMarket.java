@@ -27,11 +27,15 @@ final class SampleMarket {
     static final int UNCLEARED = 1;
     static final int SPOT = 2;
     static final int FUTURE = 3;
+
+    /** Has most of the {@link AdvancedOrders}. A resting peg or stop adds work to every command in its instrument. */
+    static final int ADVANCED = 4;
+
     static final long PRICE = 100_000;
     static final long ABSENT = Long.MIN_VALUE;
 
-    private static final int CASH = 4;
-    private static final int COIN = 5;
+    private static final int CASH = 5;
+    private static final int COIN = 6;
     private static final long MAX_QUANTITY = 1_000_000;
     private static final int BOUND = 32;
 
@@ -85,25 +89,30 @@ final class SampleMarket {
                     .set("symbol", "A" + asset)
                     .set("decimals", 2));
         }
-        add(new InstrumentDefinitionEncoder()
-                .wrapAndApplyHeader(buffer, 0, header)
-                .instrumentId(UNCLEARED)
-                .tickSize(1)
-                .lotSize(1)
-                .minQty(1)
-                .maxQty(MAX_QUANTITY)
-                .kind(InstrumentKind.SPOT)
-                .symbol("I" + UNCLEARED));
+        defineUncleared(UNCLEARED);
         defineCleared(SPOT, ClearingTerms.spot(COIN, CASH, 100, 200));
         List<ClearingTerms.Tier> tiers = List.of(new ClearingTerms.Tier(0, 100_000, 50_000));
         defineCleared(FUTURE, ClearingTerms.derivative(ClearingKind.FUTURE, CASH, 100, 200, tiers));
-        for (int instrument = UNCLEARED; instrument <= FUTURE; instrument++) {
+        defineUncleared(ADVANCED);
+        for (int instrument = UNCLEARED; instrument <= ADVANCED; instrument++) {
             add(new TradingPhaseRequestEncoder()
                     .wrapAndApplyHeader(buffer, 0, header)
                     .instrumentId(instrument)
                     .phase(TradingPhase.CONTINUOUS));
         }
         add(mark(PRICE));
+    }
+
+    private void defineUncleared(int instrument) {
+        add(new InstrumentDefinitionEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .instrumentId(instrument)
+                .tickSize(1)
+                .lotSize(1)
+                .minQty(1)
+                .maxQty(MAX_QUANTITY)
+                .kind(InstrumentKind.SPOT)
+                .symbol("I" + instrument));
     }
 
     private void defineCleared(int instrument, ClearingTerms terms) {

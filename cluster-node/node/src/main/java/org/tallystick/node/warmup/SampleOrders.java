@@ -7,6 +7,7 @@ import org.tallystick.codecs.entry.NewOrderSingleEncoder;
 import org.tallystick.codecs.entry.OrderCancelReplaceRequestEncoder;
 import org.tallystick.codecs.entry.OrderCancelRequestEncoder;
 import org.tallystick.codecs.entry.OrderReduceRequestEncoder;
+import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.Side;
@@ -14,7 +15,8 @@ import org.tallystick.codecs.types.TimeInForce;
 
 /**
  * One participant's random orders and changes. They rest, trade and get rejected. The compiler leaves out a branch that it
- * has never seen taken, so variety counts for more than realism.
+ * has never seen taken, so variety counts for more than realism. About one command in twenty is from {@link
+ * AdvancedOrders}, so the compiler still favors the plain path.
  */
 final class SampleOrders {
     private static final long ABSENT = SampleMarket.ABSENT;
@@ -41,12 +43,19 @@ final class SampleOrders {
     }
 
     /** Writes the next command, but for its command header, and returns its length. */
-    int next(MutableDirectBuffer buffer) {
+    int next(MutableDirectBuffer buffer, long timeNs) {
         if (participant == SampleMarket.OPERATOR && oneIn(1_000)) {
             return SampleMarket.mark(SampleMarket.PRICE + random.nextInt(LEVELS))
                     .encode(buffer, 0);
         }
         int slot = random.nextInt(SLOTS);
+        int instrument = instrument(slot);
+        if (instrument != SampleMarket.UNCLEARED) {
+            int rarity = instrument == SampleMarket.ADVANCED ? 2 : 16;
+            if (oneIn(ids[slot] == 0 ? rarity : 4 * rarity)) {
+                return advanced(buffer, slot, timeNs);
+            }
+        }
         if (ids[slot] == 0) {
             return newOrder(buffer, slot);
         }
@@ -55,6 +64,19 @@ final class SampleOrders {
             case 1, 2 -> replace(buffer, slot);
             default -> cancel(buffer, slot);
         };
+    }
+
+    private int advanced(MutableDirectBuffer buffer, int slot, long timeNs) {
+        AdvancedOrders orders =
+                new AdvancedOrders(random, account(slot), instrument(slot), isBuy(slot) ? Side.BUY : Side.SELL);
+        if (ids[slot] == 0) {
+            ids[slot] = lastId + 2;
+            lastId += AdvancedOrders.IDS;
+            return orders.newOrder(buffer, ids[slot], timeNs);
+        }
+        return oneIn(6)
+                ? orders.massCancel(buffer)
+                : orders.changeByText(buffer, ids[slot], oneIn(2) ? ChangeKind.CANCEL : ChangeKind.REPLACE);
     }
 
     private int newOrder(MutableDirectBuffer buffer, int slot) {
@@ -134,6 +156,7 @@ final class SampleOrders {
         return switch (slot / 4 % 16) {
             case 0 -> SampleMarket.SPOT;
             case 1 -> SampleMarket.FUTURE;
+            case 2, 3 -> SampleMarket.ADVANCED;
             default -> SampleMarket.UNCLEARED;
         };
     }

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.bundle.BundleReader;
 import org.tallystick.codecs.bundle.BundleWriter;
 import org.tallystick.codecs.bundle.internal.RowWriter;
@@ -17,11 +18,14 @@ import org.tallystick.codecs.entry.EstablishEncoder;
 import org.tallystick.codecs.entry.EstablishmentAckDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.GenesisEncoder;
+import org.tallystick.codecs.entry.MassCancelReportDecoder;
+import org.tallystick.codecs.entry.MassQuoteReportDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.NegotiateEncoder;
 import org.tallystick.codecs.entry.NegotiationResponseDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
+import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.entry.SequenceEncoder;
 import org.tallystick.codecs.keys.KeyPrincipal;
@@ -38,7 +42,7 @@ final class SampleSession implements EgressListener {
     private static final int WINDOW = 256;
     private static final int RESENT_REPORTS = 20;
 
-    private final UnsafeBuffer out = new UnsafeBuffer(new byte[512]);
+    private final UnsafeBuffer out = new UnsafeBuffer(new byte[MessageLimits.MAX_CLIENT_MESSAGE_LENGTH]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final MessageHeaderDecoder received = new MessageHeaderDecoder();
     private final CommandHeaderEncoder command = new CommandHeaderEncoder();
@@ -118,7 +122,7 @@ final class SampleSession implements EgressListener {
     void sendBundle(int count) {
         bundle.clear();
         while (bundle.count() < count) {
-            if (!bundle.add(out, 0, nextCommand(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis())))) {
+            if (!bundle.add(out, 0, nextCommand(epochNs()))) {
                 nextSeq--;
                 break;
             }
@@ -143,7 +147,7 @@ final class SampleSession implements EgressListener {
             out.putBytes(0, definition);
             length = definition.length;
         } else {
-            length = orders.next(out);
+            length = orders.next(out, epochNs());
         }
         command.wrap(out, BODY)
                 .token(token())
@@ -151,6 +155,10 @@ final class SampleSession implements EgressListener {
                 .transactTime(timeNs)
                 .sessionId(sessionId);
         return length;
+    }
+
+    private static long epochNs() {
+        return TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
     }
 
     private void negotiate() {
@@ -225,7 +233,11 @@ final class SampleSession implements EgressListener {
                 onEstablished(new EstablishmentAckDecoder().wrapAndApplyHeader(buffer, offset, received));
             case AdminReportDecoder.TEMPLATE_ID ->
                 onAdminReport(new AdminReportDecoder().wrapAndApplyHeader(buffer, offset, received));
-            case ExecutionReportDecoder.TEMPLATE_ID, OrderCancelRejectDecoder.TEMPLATE_ID -> {
+            case ExecutionReportDecoder.TEMPLATE_ID,
+                    OrderCancelRejectDecoder.TEMPLATE_ID,
+                    OrderMassCancelReportDecoder.TEMPLATE_ID,
+                    MassCancelReportDecoder.TEMPLATE_ID,
+                    MassQuoteReportDecoder.TEMPLATE_ID -> {
                 answered = Math.max(answered, report.wrap(buffer, offset + BODY).clientSeq());
                 heardNs = System.nanoTime();
             }
