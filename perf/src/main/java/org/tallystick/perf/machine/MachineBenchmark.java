@@ -106,10 +106,15 @@ public record MachineBenchmark(Path dir, int nodes, Duration length) implements 
                     .put("stolen_cores", stolen)
                     .put("throttled_cores", throttled);
             if (cpu.known()) {
-                notes.figure("stolen time of a phase", "share").add(stolen);
+                noteWorst("stolen", stolen);
             }
-            notes.figure("throttled time of a phase", "share").add(throttled);
+            noteWorst("throttled", throttled);
             return phase;
+        }
+
+        private void noteWorst(String kind, double cores) {
+            BenchNotes.Readings worst = notes.figure(kind + " time in the worst phase", "share");
+            worst.set(worst.readings().stream().reduce(cores, Math::max));
         }
 
         private static String share(Double cores) {
