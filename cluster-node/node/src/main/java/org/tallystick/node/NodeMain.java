@@ -15,16 +15,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
-import org.tallystick.codecs.internal.Sleeper;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.consensus.ClockRule;
 import org.tallystick.node.consensus.NodeDivergedException;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.NodeCounter;
-import org.tallystick.node.driver.HeavyLoad;
 import org.tallystick.node.driver.HostNames;
 import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.status.OwnStatus;
@@ -38,8 +35,8 @@ import org.tallystick.node.storage.StorageException;
 
 /** A process that is one node, until it is told to stop (SIGTERM, SIGINT) or fails; ends with an {@link ExitCode}. */
 public final class NodeMain {
-    /** Under a heavy load the leader has most to do, and a follower that only yields still takes its share of a core. */
-    private static final long FOLLOWER_NAP_NS = 100_000;
+private static final long WATCH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(4);
+
 
     private static final long CONSENT_POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -348,46 +345,34 @@ public final class NodeMain {
 
     /** Throws a {@link StorageException} where the disk is next to full. */
     private void drive(ExchangeNode node) {
-        IdleStrategy idle = config.threading() == Threading.DEDICATED
-                ? Threading.QUIET.newIdleStrategy()
-                : config.threading().newIdleStrategy();
-        ElectionWatch elections = new ElectionWatch(node, node.counters(), log);
-        DiskRoom room = config.diskRoom();
-        boolean isSharingCores = config.threading() == Threading.LOCAL;
-        boolean isCrowded =
-                isSharingCores && node.nodesOnHost() > Runtime.getRuntime().availableProcessors();
-        HeavyLoad load = new HeavyLoad(System.nanoTime(), 0);
-        EventLoop loop = node.loop();
-        if (loop != null) {
-            Sleeper.sharpenTimers();
-        }
-        Consumer<String> warn = log::warn;
-        while (!isStopping) {
-            int work = node.doWork();
-            long nowNs = System.nanoTime();
-            if (loop != null) {
-                loop.idle(work, nowNs);
-            } else if (isCrowded && work == 0 && load.isPresent(nowNs, node.commands()) && !node.isLeader()) {
-                Sleeper.current().sleep(FOLLOWER_NAP_NS);
-            } else {
-                idle.idle(isSharingCores && !node.isToBeContinued() ? 0 : work);
-            }
-            elections.poll(nowNs);
-            room.poll(nowNs, warn);
-            note.poll(node.gate(), warn);
-        }
+NodeIdle idle = new NodeIdle(node);
+ElectionWatch elections = new ElectionWatch(node, node.counters(), log);
+DiskRoom room = config.diskRoom();
+Consumer<String> warn = log::warn;
+long watchNs = System.nanoTime();
+while (!isStopping) {
+ int work = node.doWork();
+ long nowNs = System.nanoTime();
+ if (nowNs - watchNs >= 0) {
+  watchNs = nowNs + WATCH_INTERVAL_NS;
+  elections.poll(nowNs);
+  room.poll(nowNs, warn);
+  note.poll(node.gate(), warn);
+ }
+ idle.idle(work, nowNs);
+}
         if (config.snapshots().onStop()) {
             takeSnapshot(node, idle);
         }
     }
 
-    private void takeSnapshot(ExchangeNode node, IdleStrategy idle) {
+    private void takeSnapshot(ExchangeNode node, NodeIdle idle) {
         long before = node.snapshots();
         long beganNs = System.nanoTime();
         boolean isAsked = false;
         while (!node.hasSnapshotSince(before) && System.nanoTime() - beganNs < TimeUnit.SECONDS.toNanos(60)) {
             isAsked = isAsked || node.requestSnapshot();
-            idle.idle(node.doWork());
+            idle.idle(node.doWork(), System.nanoTime());
         }
         if (node.hasSnapshotSince(before)) {
             log.info("took a snapshot");

@@ -60,7 +60,7 @@ public final class OpenLoop {
                 recorder.onSent(dueNs);
                 number++;
             }
-            metronome.idle((int) (number - first) + peer.poll(), schedule.dueNs(number));
+            metronome.idle((int) (number - first) + peer.poll(), schedule.dueNs(number), recorder.underWay() > 0);
         }
     }
 

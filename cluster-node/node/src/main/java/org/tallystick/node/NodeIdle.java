@@ -1,0 +1,37 @@
+package org.tallystick.node;
+
+import org.tallystick.node.driver.HeavyLoad;
+import org.tallystick.codecs.internal.Sleeper;
+import org.agrona.concurrent.IdleStrategy;
+/** What a node's main thread does between two rounds, for each threading. Create it on that thread. */
+final class NodeIdle {
+    /** Under a heavy load the leader has most to do, and a follower that only yields still takes its share of a core. */
+    private static final long FOLLOWER_NAP_NS = 100_000;
+
+    private final ExchangeNode node;
+    private final IdleStrategy polling;
+    private final boolean isYielding;
+    private final boolean isCrowded;
+    private final HeavyLoad load = new HeavyLoad(System.nanoTime(), 0);
+
+    NodeIdle(ExchangeNode node) {
+        Threading threading = node.config().threading();
+        this.node = node;
+        polling = (threading.isOneThread() ? threading : Threading.QUIET).newIdleStrategy();
+        isYielding = threading == Threading.LOCAL;
+        isCrowded = isYielding && node.nodesOnHost() > Runtime.getRuntime().availableProcessors();
+        if (threading.sleepsUntilWoken()) {
+            Sleeper.sharpenTimers();
+        }
+    }
+
+    void idle(int work, long nowNs) {
+        if (node.loop() != null) {
+            node.loop().idle(work, nowNs);
+        } else if (isCrowded && work == 0 && load.isPresent(nowNs, node.commands()) && !node.isLeader()) {
+            Sleeper.current().sleep(FOLLOWER_NAP_NS);
+        } else {
+            polling.idle(isYielding && !node.isToBeContinued() ? 0 : work);
+        }
+    }
+}
