@@ -1,5 +1,6 @@
 package org.tallystick.perf.cluster;
 
+import org.tallystick.node.Threading;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,7 +50,7 @@ public record FloodBenchmark(ClusterTerms terms, long roundNs, long warmUpNs, lo
     public void run(Path folder, BenchNotes notes, Listener listener) throws IOException {
         try (LocalCluster cluster = LocalCluster.start(
                         terms.config(folder.resolve("cluster")).build());
-                ClientDriver driver = ClientDriver.launchDriven();
+                ClientDriver driver = ClientDriver.launch(Threading.AUTO);
                 ExchangeClient quiet = new ExchangeClient(
                         ClusterDeployment.access(cluster, driver),
                         new Market(new TradedBook(0, Side.BUY, Side.SELL), 1),

@@ -32,7 +32,7 @@ final class Flooder implements Agent, SessionListener, AutoCloseable {
 
     private static final int BURST = 256;
 
-    private final ClientDriver driver = ClientDriver.launchDriven();
+    private final ClientDriver driver = ClientDriver.launchDrivenQuietly();
     private final MarketClient client;
     private final ExchangeSession session;
     private volatile Schedule wanted;

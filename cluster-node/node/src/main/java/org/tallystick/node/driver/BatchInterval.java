@@ -23,8 +23,16 @@ public final class BatchInterval {
     /** Collections, compilers and other programs also stall commits, but for less than this share of the time. */
     private static final double DISK_LIMIT_SHARE = 0.25;
 
-    private static final double MOST_GROWTH = 0.1;
-    private static final double FIRST_SHRINKAGE = 0.002;
+    private static final double MOST_GROWTH = 0.12;
+    
+/** Up to this many typical commit times, an interval costs little, and is given up slowly. */
+private static final double CHEAP_IN_COMMITS = 1.75;
+
+/** Spans without a stall, after which a cheap and a costly interval shrink fastest. */
+private static final double CHEAP_PATIENCE = 400;
+
+private static final double COSTLY_PATIENCE = 8;
+
     private static final double MOST_SHRINKAGE = 0.1;
     private static final long SHORTEST_NS = TimeUnit.MICROSECONDS.toNanos(50);
 
@@ -39,7 +47,7 @@ public final class BatchInterval {
     private long withheldBeforeNs;
     private int commits;
     private long stalledNs;
-    private double shrinkage;
+    private long calmSpans;
 
     /** {@code withheldNs} is the total CPU time that the host or a quota has withheld. */
     public BatchInterval(Duration longest, LongSupplier withheldNs) {
@@ -79,10 +87,12 @@ public final class BatchInterval {
 
     private void adapt(double punishedShare) {
         if (punishedShare > 0) {
-            shrinkage = 0;
-            intervalNs = (long) (Math.max(intervalNs, typicalNs) * (1 + Math.min(MOST_GROWTH, punishedShare)));
+            calmSpans = 0;
+            intervalNs = (long) (Math.max(intervalNs, typicalNs) * (1 + Math.min(MOST_GROWTH, 2 * punishedShare)));
         } else {
-            shrinkage = Math.min(MOST_SHRINKAGE, 1.25 * shrinkage + FIRST_SHRINKAGE);
+            calmSpans++;
+double confidence = Math.min(1, calmSpans / (intervalNs > CHEAP_IN_COMMITS * typicalNs ? COSTLY_PATIENCE : CHEAP_PATIENCE));
+double shrinkage = MOST_SHRINKAGE * confidence * confidence;
             intervalNs = intervalNs < SHORTEST_NS ? 0 : (long) (intervalNs * (1 - shrinkage));
         }
         intervalNs = Math.min(intervalNs, Math.min(longestNs, LONGEST_IN_COMMITS * typicalNs));

@@ -22,7 +22,7 @@ final class NodeCommandLine {
      * No stop of all threads once a second
      * for want of a reason. No pause by a write of statistics to a file, which would also stay after a kill. Less
      * inlining, since every election makes the compiler begin again. Large arrays where no young collection copies them.
-     * No full collection only because more classes were loaded.
+     * No full collection only because more classes were loaded. No allocation when a selector boxes the number of a socket.
      */
     private static final List<String> FLAGS = List.of(
             "-XX:+PerfDisableSharedMem",
@@ -30,7 +30,8 @@ final class NodeCommandLine {
             "-XX:GuaranteedSafepointInterval=0",
             "-XX:FreqInlineSize=80",
             "-XX:PretenureSizeThreshold=1m",
-            "-XX:MetaspaceSize=128m");
+            "-XX:MetaspaceSize=128m",
+"-XX:AutoBoxCacheMax=8192");
 
     private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
 

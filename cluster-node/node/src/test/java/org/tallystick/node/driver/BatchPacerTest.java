@@ -57,7 +57,7 @@ final class BatchPacerTest {
     @Test
     void shouldStopPacingWhenTheLimitIsGone() {
         trade(5, 140, true);
-        trade(15, Integer.MAX_VALUE, true);
+        trade(70, Integer.MAX_VALUE, true);
         assertEquals(0, interval.nanos());
     }
 
