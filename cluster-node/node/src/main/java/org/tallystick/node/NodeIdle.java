@@ -1,8 +1,9 @@
 package org.tallystick.node;
 
-import org.tallystick.node.driver.HeavyLoad;
-import org.tallystick.codecs.internal.Sleeper;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.codecs.internal.Sleeper;
+import org.tallystick.node.driver.HeavyLoad;
+
 /** What a node's main thread does between two rounds, for each threading. Create it on that thread. */
 final class NodeIdle {
     /** Under a heavy load the leader has most to do, and a follower that only yields still takes its share of a core. */

@@ -35,8 +35,7 @@ import org.tallystick.node.storage.StorageException;
 
 /** A process that is one node, until it is told to stop (SIGTERM, SIGINT) or fails; ends with an {@link ExitCode}. */
 public final class NodeMain {
-private static final long WATCH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(4);
-
+    private static final long WATCH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(4);
 
     private static final long CONSENT_POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -345,22 +344,22 @@ private static final long WATCH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(4);
 
     /** Throws a {@link StorageException} where the disk is next to full. */
     private void drive(ExchangeNode node) {
-NodeIdle idle = new NodeIdle(node);
-ElectionWatch elections = new ElectionWatch(node, node.counters(), log);
-DiskRoom room = config.diskRoom();
-Consumer<String> warn = log::warn;
-long watchNs = System.nanoTime();
-while (!isStopping) {
- int work = node.doWork();
- long nowNs = System.nanoTime();
- if (nowNs - watchNs >= 0) {
-  watchNs = nowNs + WATCH_INTERVAL_NS;
-  elections.poll(nowNs);
-  room.poll(nowNs, warn);
-  note.poll(node.gate(), warn);
- }
- idle.idle(work, nowNs);
-}
+        NodeIdle idle = new NodeIdle(node);
+        ElectionWatch elections = new ElectionWatch(node, node.counters(), log);
+        DiskRoom room = config.diskRoom();
+        Consumer<String> warn = log::warn;
+        long watchNs = System.nanoTime();
+        while (!isStopping) {
+            int work = node.doWork();
+            long nowNs = System.nanoTime();
+            if (nowNs - watchNs >= 0) {
+                watchNs = nowNs + WATCH_INTERVAL_NS;
+                elections.poll(nowNs);
+                room.poll(nowNs, warn);
+                note.poll(node.gate(), warn);
+            }
+            idle.idle(work, nowNs);
+        }
         if (config.snapshots().onStop()) {
             takeSnapshot(node, idle);
         }

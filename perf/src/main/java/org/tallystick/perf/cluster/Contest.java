@@ -301,7 +301,8 @@ final class Contest implements AutoCloseable {
                     limit);
         }
         if (floor == null && !isLoadGreat) {
-            areResting = compilers.warmUpFully( () -> OpenLoop.run(entrant.peer(), entrant.idle(), slice.lasting(RUN_IN_SLICE, RUN_IN_SLICE)),
+            areResting = compilers.warmUpFully(
+                    () -> OpenLoop.run(entrant.peer(), entrant.idle(), slice.lasting(RUN_IN_SLICE, RUN_IN_SLICE)),
                     limit.minusNanos(System.nanoTime() - beganNs));
         }
         if (round > 0) {

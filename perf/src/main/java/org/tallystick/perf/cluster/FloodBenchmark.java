@@ -1,6 +1,5 @@
 package org.tallystick.perf.cluster;
 
-import org.tallystick.node.Threading;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.flow.run.MarketClient;
 import org.tallystick.node.ClientDriver;
+import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.perf.mix.TradedBook;

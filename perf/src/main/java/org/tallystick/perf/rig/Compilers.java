@@ -18,7 +18,7 @@ public final class Compilers {
     private static final double RESTING_SHARE = 0.05;
 
     private static final double STILL_SHARE = 0.01;
-private static final long TICK_NS = 10_000_000;
+    private static final long TICK_NS = 10_000_000;
 
     /** Among the fields after a thread's name; the system time follows. */
     private static final int USER_TIME_FIELD = 11;
@@ -41,12 +41,16 @@ private static final long TICK_NS = 10_000_000;
     }
 
     /** Repeats a load until they rest during it, and returns whether they did within the limit. */
-    public boolean warmUp(Runnable load, Duration limit) { return warmUp(load, limit, RESTING_SHARE); }
+    public boolean warmUp(Runnable load, Duration limit) {
+        return warmUp(load, limit, RESTING_SHARE);
+    }
 
-/** The same for a measurement of the tail, which a compiler that holds a core for 1 % of the time would decide. */
-public boolean warmUpFully(Runnable load, Duration limit) { return warmUp(load, limit, STILL_SHARE); }
+    /** The same for a measurement of the tail, which a compiler that holds a core for 1 % of the time would decide. */
+    public boolean warmUpFully(Runnable load, Duration limit) {
+        return warmUp(load, limit, STILL_SHARE);
+    }
 
-private boolean warmUp(Runnable load, Duration limit, double share) {
+    private boolean warmUp(Runnable load, Duration limit, double share) {
         long firstNs = clock.nanoTime();
         do {
             long beganNs = clock.nanoTime();

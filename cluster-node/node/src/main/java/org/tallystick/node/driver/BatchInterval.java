@@ -24,14 +24,14 @@ public final class BatchInterval {
     private static final double DISK_LIMIT_SHARE = 0.25;
 
     private static final double MOST_GROWTH = 0.12;
-    
-/** Up to this many typical commit times, an interval costs little, and is given up slowly. */
-private static final double CHEAP_IN_COMMITS = 1.75;
 
-/** Spans without a stall, after which a cheap and a costly interval shrink fastest. */
-private static final double CHEAP_PATIENCE = 400;
+    /** Up to this many typical commit times, an interval costs little, and is given up slowly. */
+    private static final double CHEAP_IN_COMMITS = 1.75;
 
-private static final double COSTLY_PATIENCE = 8;
+    /** Spans without a stall, after which a cheap and a costly interval shrink fastest. */
+    private static final double CHEAP_PATIENCE = 400;
+
+    private static final double COSTLY_PATIENCE = 8;
 
     private static final double MOST_SHRINKAGE = 0.1;
     private static final long SHORTEST_NS = TimeUnit.MICROSECONDS.toNanos(50);
@@ -91,8 +91,9 @@ private static final double COSTLY_PATIENCE = 8;
             intervalNs = (long) (Math.max(intervalNs, typicalNs) * (1 + Math.min(MOST_GROWTH, 2 * punishedShare)));
         } else {
             calmSpans++;
-double confidence = Math.min(1, calmSpans / (intervalNs > CHEAP_IN_COMMITS * typicalNs ? COSTLY_PATIENCE : CHEAP_PATIENCE));
-double shrinkage = MOST_SHRINKAGE * confidence * confidence;
+            double confidence = Math.min(
+                    1, calmSpans / (intervalNs > CHEAP_IN_COMMITS * typicalNs ? COSTLY_PATIENCE : CHEAP_PATIENCE));
+            double shrinkage = MOST_SHRINKAGE * confidence * confidence;
             intervalNs = intervalNs < SHORTEST_NS ? 0 : (long) (intervalNs * (1 - shrinkage));
         }
         intervalNs = Math.min(intervalNs, Math.min(longestNs, LONGEST_IN_COMMITS * typicalNs));

@@ -31,7 +31,7 @@ final class NodeCommandLine {
             "-XX:FreqInlineSize=80",
             "-XX:PretenureSizeThreshold=1m",
             "-XX:MetaspaceSize=128m",
-"-XX:AutoBoxCacheMax=8192");
+            "-XX:AutoBoxCacheMax=8192");
 
     private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
 
