@@ -20,4 +20,8 @@ all=$scratch/UnifiedSource.cpp
 } >"$all"
 clang-tidy --quiet --config-file="$cpp/.clang-tidy" "$all" -- -std=c++17 -Wall -Wextra -Wconversion -Wshadow \
     -I"$cpp"/{include,src,example} -isystem "$codecs" -Xclang -analyzer-config -Xclang mode=shallow,max-nodes=5000
+
+shim=cluster-node/system-tests/src/test/cpp/stalled_disk.cpp
+clang-format --dry-run --Werror --style="file:$cpp/.clang-format" "$shim"
+clang-tidy --quiet --config-file="$cpp/.clang-tidy" "$shim" -- -std=c++17 -Wall -Wextra
 echo "clang-format and clang-tidy found nothing, and the C++ codecs compile"
