@@ -1,5 +1,6 @@
 package org.tallystick.node;
 
+import java.util.function.UnaryOperator;
 import io.aeron.Aeron;
 import io.aeron.AeronCounters;
 import io.aeron.ChannelUriStringBuilder;
@@ -179,12 +180,13 @@ public final class NodeContexts {
         return aeron(name, driverInvoker, idle.get(), errorHandler);
     }
 
-    Aeron archiveAeron(AgentInvoker driverInvoker, EventLoop loop, ErrorHandler errorHandler) {
+    /** {@code waiting} adapts how an archive with its own thread waits while it runs on the node's. */
+Aeron archiveAeron(AgentInvoker driverInvoker, UnaryOperator<IdleStrategy> waiting, ErrorHandler errorHandler) {
         return isArchiveApart()
                 ? aeron(
                         "archive",
                         null,
-                        new OwnThreadIdle(loop == null ? idle.get() : loop.archiveWaits(idle.get()), nodeWork),
+                        new OwnThreadIdle(waiting.apply(idle.get()), nodeWork),
                         errorHandler)
                 : aeron("archive", driverInvoker, errorHandler);
     }

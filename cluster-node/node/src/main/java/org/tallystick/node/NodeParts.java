@@ -1,5 +1,6 @@
 package org.tallystick.node;
 
+import java.util.function.UnaryOperator;
 import io.aeron.Aeron;
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
@@ -194,7 +195,7 @@ final class NodeParts {
     }
 
     private void launchArchive(NodeContexts contexts, NodeStorage storage) {
-        Aeron archiveAeron = contexts.archiveAeron(driver.sharedAgentInvoker(), loop, failStop.tolerant(ARCHIVE));
+        Aeron archiveAeron = contexts.archiveAeron(driver.sharedAgentInvoker(), loop == null ? UnaryOperator.identity() : loop::archiveWaits, failStop.tolerant(ARCHIVE));
         Consumer<Agent> hooks = conductor -> {
             timeSyncs(new RecordingInternals(conductor));
             if (storage.isSynced && otherService == null) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
@@ -12,6 +13,7 @@ import org.tallystick.perf.rig.Goal;
 import org.tallystick.perf.rig.RoundResult;
 import org.tallystick.perf.rig.Verdict;
 
+@Tag("process")
 final class BestEchoTest {
     @Test
     void shouldCompareEachValidRoundWithTheFastestEcho() throws IOException {

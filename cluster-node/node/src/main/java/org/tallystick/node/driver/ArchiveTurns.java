@@ -30,7 +30,8 @@ public final class ArchiveTurns {
 
     public final ArchiveLoan loan;
 
-    private final DriverStreams streams;
+    private final DriverPump pump;
+private final DriverStreams streams;
     private final Doorbell bell;
     private Agent conductor;
     private Archive.Context context;
@@ -42,7 +43,8 @@ public final class ArchiveTurns {
 
     /** The archive's thread listens to the bell. */
     public ArchiveTurns(DriverPump pump, Doorbell bell, Runnable nodeRound) {
-        this.streams = pump.streams;
+        this.pump = pump;
+this.streams = pump.streams;
         this.bell = bell;
         loan = new ArchiveLoan(this::runArchive, nodeRound, bell);
     }
@@ -64,7 +66,7 @@ public final class ArchiveTurns {
 
     @SuppressWarnings("PMD.ForLoopCanBeForeach") // An iterator would allocate.
     private void findWork(long logEnd) {
-        long sum = logEnd;
+        long sum = logEnd + pump.changes();
         for (int i = 0; i < streams.images.size(); i++) {
             PublicationImage image = streams.images.get(i);
             if (image.streamId() != INGRESS && image.streamId() != CONSENSUS) {

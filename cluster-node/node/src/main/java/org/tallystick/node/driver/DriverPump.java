@@ -74,6 +74,7 @@ public final class DriverPump implements AutoCloseable {
     private long maintainedBytes;
     private int singles;
     private int steps;
+private long changes;
     private boolean isHolding;
     private boolean isSenderDue;
     private long bulkNs = selectedNs;
@@ -233,7 +234,8 @@ public final class DriverPump implements AutoCloseable {
             if (bytes >= MAINTENANCE_BYTES) {
                 bulkNs = nowNs;
             }
-            steps = Math.max(0, steps - 1);
+            changes += Integer.signum(steps);
+steps = Math.max(0, steps - 1);
             maintainedNs = nowNs;
             maintainedBytes += bytes;
             work = steps + run(streams.conductor) + run(streams.receiver);
@@ -264,7 +266,10 @@ public final class DriverPump implements AutoCloseable {
         }
     }
 
-    Selector selector() {
+    /** Grows with all that a stream's length does not show: a filled gap, a new stream, a response to a command. */
+long changes() { return changes; }
+
+Selector selector() {
         return sockets.selector;
     }
 
