@@ -75,20 +75,15 @@ final class EventLoop implements AutoCloseable {
         archive = archiveThread == null ? null : new ArchiveTurns(pump, archiveThread, this::standIn);
     }
 
-    /** How the archive's client of the media driver waits on the node's thread. */
-    IdleStrategy archiveWaits(IdleStrategy launching) {
-        return archive.loan.withinRound(launching);
-    }
-
     /** Call it before the archive is launched. */
     void prepare(Archive.Context context) {
         if (archive != null) {
             IdleStrategy lending = archive.loan.betweenRounds(context.idleStrategy());
             context.idleStrategySupplier(() -> lending)
                     .threadFactory(AgentThreads.beforeStart(context.threadFactory(), conductor -> {
-                        archive.onLaunch(conductor, context);
-                        PacedRecording.install(
+                        PacedRecording paced = PacedRecording.install(
                                 conductor, () -> pacer.recordingLimit(System.nanoTime()), context.fileIoMaxLength());
+                        archive.onLaunch(conductor, () -> paced.moveData(context.countedErrorHandler()), context);
                     }));
         }
     }
@@ -223,6 +218,15 @@ final class EventLoop implements AutoCloseable {
         if (pump.moveWindows() == 0) {
             pump.await(SHORTEST_SLEEP_MS);
         }
+    }
+
+    int serveStandIn() {
+        return archive.serveStandIn();
+    }
+
+    /** How the archive waits for the media driver. While its thread stands in, nobody else runs that. */
+    IdleStrategy archiveWaits(IdleStrategy usual, IdleStrategy driving) {
+        return archive.loan.withinRound(usual, driving);
     }
 
     private void standIn() {

@@ -1,6 +1,5 @@
 package org.tallystick.node;
 
-import java.util.function.UnaryOperator;
 import io.aeron.Aeron;
 import io.aeron.AeronCounters;
 import io.aeron.ChannelUriStringBuilder;
@@ -28,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.agrona.ErrorHandler;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.AgentInvoker;
@@ -180,14 +180,10 @@ public final class NodeContexts {
         return aeron(name, driverInvoker, idle.get(), errorHandler);
     }
 
-    /** {@code waiting} adapts how an archive with its own thread waits while it runs on the node's. */
-Aeron archiveAeron(AgentInvoker driverInvoker, UnaryOperator<IdleStrategy> waiting, ErrorHandler errorHandler) {
+    /** {@code waiting} adapts how an archive with its own thread waits for the media driver. */
+    Aeron archiveAeron(AgentInvoker driverInvoker, UnaryOperator<IdleStrategy> waiting, ErrorHandler errorHandler) {
         return isArchiveApart()
-                ? aeron(
-                        "archive",
-                        null,
-                        new OwnThreadIdle(waiting.apply(idle.get()), nodeWork),
-                        errorHandler)
+                ? aeron("archive", null, waiting.apply(new OwnThreadIdle(idle.get(), nodeWork)), errorHandler)
                 : aeron("archive", driverInvoker, errorHandler);
     }
 

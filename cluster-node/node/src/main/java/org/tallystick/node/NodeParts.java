@@ -1,6 +1,5 @@
 package org.tallystick.node;
 
-import java.util.function.UnaryOperator;
 import io.aeron.Aeron;
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
@@ -10,15 +9,19 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
+import io.aeron.logbuffer.LogBufferDescriptor;
 import java.net.InetAddress;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.AtomicBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.engine.ExchangeEngine;
@@ -56,6 +59,7 @@ final class NodeParts {
     /** Of the log, for an order that travels alone. */
     private static final int BYTES_A_COMMAND = 128;
 
+    private static final int RESERVED_ERROR_BYTES = 256 << 10;
     private static final int RESEED_EVERY = 1024;
     private static final int RULES_EVERY = 8;
     private static final String CONSENSUS = "the consensus module";
@@ -195,7 +199,10 @@ final class NodeParts {
     }
 
     private void launchArchive(NodeContexts contexts, NodeStorage storage) {
-        Aeron archiveAeron = contexts.archiveAeron(driver.sharedAgentInvoker(), loop == null ? UnaryOperator.identity() : loop::archiveWaits, failStop.tolerant(ARCHIVE));
+        Aeron archiveAeron = contexts.archiveAeron(
+                driver.sharedAgentInvoker(),
+                loop == null ? UnaryOperator.identity() : usual -> loop.archiveWaits(usual, dutyCycle.idleStrategy()),
+                failStop.tolerant(ARCHIVE));
         Consumer<Agent> hooks = conductor -> {
             timeSyncs(new RecordingInternals(conductor));
             if (storage.isSynced && otherService == null) {
@@ -203,7 +210,7 @@ final class NodeParts {
             }
         };
         Archive.Context context = contexts.archive(archiveAeron, failStop.tolerant(ARCHIVE));
-        context.threadFactory(AgentThreads.beforeStart(context.threadFactory(), hooks));
+        context.threadFactory(failingWith(AgentThreads.beforeStart(context.threadFactory(), hooks)));
         if (loop != null) {
             loop.prepare(context);
         }
@@ -212,7 +219,27 @@ final class NodeParts {
         if (archiveInvoker != null) {
             hooks.accept(archiveInvoker.agent());
             dutyCycle.addServing(ARCHIVE, 1, step(archiveInvoker, archiveInvoker::invoke));
+        } else if (loop != null) {
+            dutyCycle.addServing(ARCHIVE, 1, loop::serveStandIn);
         }
+        reserveErrorLog(context.archiveMarkFile().errorBuffer());
+    }
+
+    /** Aeron notes an error in a sparse file before it tells the node. On a full disk, that would fault and hide the error. */
+    private static void reserveErrorLog(AtomicBuffer errors) {
+        for (int at = 0;
+                at < Math.min(RESERVED_ERROR_BYTES, errors.capacity());
+                at += LogBufferDescriptor.PAGE_MIN_SIZE) {
+            errors.getAndAddInt(at, 0);
+        }
+    }
+
+    private ThreadFactory failingWith(ThreadFactory threads) {
+        return runner -> {
+            Thread thread = threads.newThread(runner);
+            thread.setUncaughtExceptionHandler((ended, error) -> failStop.fail(ARCHIVE, error));
+            return thread;
+        };
     }
 
     /** Each election starts a new recording session. */

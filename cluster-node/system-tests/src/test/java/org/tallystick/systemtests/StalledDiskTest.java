@@ -1,26 +1,26 @@
 package org.tallystick.systemtests;
 
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import java.nio.file.Files;
-import java.util.List;
-import java.util.stream.LongStream;
-import java.util.Objects;
-import java.io.IOException;
-import org.tallystick.node.Durability;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import org.tallystick.node.local.LocalCluster;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.node.Durability;
+import org.tallystick.node.local.LocalCluster;
 
 /** Real nodes with the default threading, whose main threads sync the log, on disks that stop for a while. */
 @Timeout(300)
@@ -39,9 +39,12 @@ class StalledDiskTest {
     @Test
     void shouldAcknowledgeOnlyWhatAMajorityHasSyncedAndKeepItsLeader() throws Exception {
         String preload = "LD_PRELOAD=" + compile();
-        TestCluster cluster = clusters.ofProcesses(NODES, how -> how.durability(Durability.DISK).setting("heartbeatTimeout", "3s"));
-for (int id = 0; id < NODES; id++) { cluster.process(id).launcher(List.of("env", preload, "STALL_FILE=" + stall(id))); }
-cluster.start();
+        TestCluster cluster = clusters.ofProcesses(
+                NODES, how -> how.durability(Durability.DISK).setting("heartbeatTimeout", "3s"));
+        for (int id = 0; id < NODES; id++) {
+            cluster.process(id).launcher(List.of("env", preload, "STALL_FILE=" + stall(id)));
+        }
+        cluster.start();
         TestClient client = cluster.client();
         TestSession session = client.openMarket();
         int leader = cluster.awaitLeader();
@@ -54,7 +57,8 @@ cluster.start();
             int accepted = session.accepted().size();
             Files.createFile(stall(second));
             client.sendBids(session, accepted + 1L, 10);
-            assertFalse(client.within(LONGER_THAN_HEARTBEAT, () -> session.accepted().size() > accepted));
+            assertFalse(client.within(
+                    LONGER_THAN_HEARTBEAT, () -> session.accepted().size() > accepted));
             Files.delete(stall(second));
             client.awaitAnswers(session);
         }
@@ -67,7 +71,11 @@ cluster.start();
     }
 
     private static long term(TestCluster cluster) {
-        return LocalCluster.open(cluster.folder()).glance().leader().orElseThrow().term();
+        return LocalCluster.open(cluster.folder())
+                .glance()
+                .leader()
+                .orElseThrow()
+                .term();
     }
 
     private Path stall(int id) {
@@ -76,9 +84,17 @@ cluster.start();
 
     private Path compile() throws IOException, InterruptedException {
         String named = System.getenv("TALLYSTICK_CXX");
-        assumeTrue(named != null || Files.isExecutable(Path.of("/usr/bin/g++")), "needs g++, or a compiler in TALLYSTICK_CXX");
+        assumeTrue(
+                named != null || Files.isExecutable(Path.of("/usr/bin/g++")),
+                "needs g++, or a compiler in TALLYSTICK_CXX");
         Path library = folder.resolve("stalled_disk.so");
-        Process build = new ProcessBuilder(Objects.requireNonNullElse(named, "g++"), "-shared", "-fPIC", "src/test/cpp/stalled_disk.cpp", "-o", library.toString())
+        Process build = new ProcessBuilder(
+                        Objects.requireNonNullElse(named, "g++"),
+                        "-shared",
+                        "-fPIC",
+                        "src/test/cpp/stalled_disk.cpp",
+                        "-o",
+                        library.toString())
                 .redirectErrorStream(true)
                 .start();
         String output = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

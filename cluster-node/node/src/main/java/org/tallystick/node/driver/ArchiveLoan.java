@@ -21,7 +21,6 @@ public final class ArchiveLoan {
     private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long CHECK_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long NAP_NS = TimeUnit.MICROSECONDS.toNanos(100);
-    private static final int NAPS_A_ROUND = 10;
 
     private final IntSupplier archiveRound;
     private final Runnable nodeRound;
@@ -29,13 +28,12 @@ public final class ArchiveLoan {
     private final AtomicBoolean isArchiveFree = new AtomicBoolean();
     private final AtomicBoolean isNodeFree = new AtomicBoolean();
     private volatile long stalledAtNs;
-    private volatile boolean isRecalled;
+
+    /** The node's owner has it. */
+    private boolean isStandingIn;
 
     /** Of a round of the stand-in. The node's owner has it. */
     private Throwable failure;
-
-    /** For the node's thread. */
-    private boolean isBorrowed;
 
     /** {@code archiveRound} handles its own errors. {@code nodeRound} includes a short sleep if there was no work. */
     public ArchiveLoan(IntSupplier archiveRound, Runnable nodeRound, Doorbell archiveThread) {
@@ -46,38 +44,35 @@ public final class ArchiveLoan {
 
     /** Runs the archive once, between two rounds of the node. Returns the work count, and throws what a stand-in caught. */
     public int borrow() {
-        if (!isArchiveFree.compareAndSet(true, false)) {
+        if (isStandingIn || !isArchiveFree.compareAndSet(true, false)) {
             return BUSY;
         }
-        isBorrowed = true;
+
         stalledAtNs = System.nanoTime() + STALL_NS;
         isNodeFree.set(true);
-        int work = archiveRound.getAsInt();
-        if (!isNodeFree.compareAndSet(true, false)) {
+        int work;
+        try {
+            work = archiveRound.getAsInt();
+        } finally {
+            isArchiveFree.set(true);
             recall();
-            work++;
         }
-        isBorrowed = false;
-        isArchiveFree.set(true);
         if (failure != null) {
             LangUtil.rethrowUnchecked(failure);
         }
         return work;
     }
 
-    /** The stand-in's round may be waiting for the archive, which therefore keeps running, and may stall again. */
     private void recall() {
-        for (int naps = 1; !isNodeFree.compareAndSet(true, false); naps++) {
-            stalledAtNs = System.nanoTime() + STALL_NS;
-            isRecalled = naps % NAPS_A_ROUND != 0;
-            if (isRecalled) {
-                archiveThread.ring();
-                LockSupport.parkNanos(NAP_NS);
-            } else {
-                archiveRound.getAsInt();
-            }
+        while (!isNodeFree.compareAndSet(true, false)) {
+            archiveThread.ring();
+            LockSupport.parkNanos(NAP_NS);
         }
-        isRecalled = false;
+    }
+
+    /** Whether a stand-in runs the node although the disk is back. If its round waits for the archive, it must run that too. */
+    public boolean ownsBoth() {
+        return isStandingIn && isArchiveFree.get();
     }
 
     /** The idle strategy of the archive's thread. It lends the archive while {@code sleeping} sleeps. */
@@ -103,31 +98,22 @@ public final class ArchiveLoan {
     }
 
     private void standIn() {
+        isStandingIn = true;
         try {
-            while (!isRecalled && failure == null) {
+            while (!isArchiveFree.get() && failure == null) {
                 nodeRound.run();
             }
         } catch (Throwable e) {
             failure = e;
         } finally {
+            isStandingIn = false;
             isNodeFree.set(true);
         }
     }
 
-    /**
-     * How the archive waits for the media driver on the node's thread. During its launch, that is {@code launching}. A borrower has
-     * let go of the driver, so it calls the stand-in.
-     */
-    public IdleStrategy withinRound(IdleStrategy launching) {
-        return new Idle(work -> {
-            if (isBorrowed) {
-                stalledAtNs = System.nanoTime();
-                archiveThread.ring();
-                LockSupport.parkNanos(NAP_NS);
-            } else {
-                launching.idle(work);
-            }
-        });
+    /** How the archive waits within a round: as {@code driving} does, if its thread has the node too. */
+    public IdleStrategy withinRound(IdleStrategy usual, IdleStrategy driving) {
+        return new Idle(work -> (isStandingIn ? driving : usual).idle(work));
     }
 
     private record Idle(IntConsumer action) implements IdleStrategy {

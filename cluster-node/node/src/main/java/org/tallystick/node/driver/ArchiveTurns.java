@@ -6,6 +6,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.IpcPublication;
 import io.aeron.driver.PublicationImage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.agrona.concurrent.Agent;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.internal.Doorbell;
@@ -25,17 +26,21 @@ public final class ArchiveTurns {
     private static final int SLOW_IN_A_ROW = 8;
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final int LOG = ConsensusModule.Configuration.logStreamId();
     private static final int INGRESS = AeronCluster.Configuration.ingressStreamId();
     private static final int CONSENSUS = ConsensusModule.Configuration.consensusStreamId();
 
     public final ArchiveLoan loan;
 
     private final DriverPump pump;
-private final DriverStreams streams;
+    private final DriverStreams streams;
     private final Doorbell bell;
     private Agent conductor;
+    private IntSupplier dataRound;
     private Archive.Context context;
-    private long lastSum;
+    private long lastData;
+    private long lastOther;
+    private boolean needsConductor;
     private boolean isDue;
     private long lastTurnNs;
     private int slowTurns;
@@ -44,43 +49,56 @@ private final DriverStreams streams;
     /** The archive's thread listens to the bell. */
     public ArchiveTurns(DriverPump pump, Doorbell bell, Runnable nodeRound) {
         this.pump = pump;
-this.streams = pump.streams;
+        this.streams = pump.streams;
         this.bell = bell;
         loan = new ArchiveLoan(this::runArchive, nodeRound, bell);
     }
 
     /** Call it before the archive's thread starts. */
-    public void onLaunch(Agent archive, Archive.Context itsContext) {
+    public void onLaunch(Agent archive, IntSupplier moveData, Archive.Context itsContext) {
         conductor = archive;
+        dataRound = moveData;
         context = itsContext;
     }
 
-    private int runArchive() {
+    /** A part of the node's round that works only for a stand-in, whose round may be waiting for its own archive. */
+    public int serveStandIn() {
         try {
-            return conductor.doWork();
-        } catch (Throwable e) {
+            return loan.ownsBoth() ? conductor.doWork() : 0;
+        } catch (Exception e) {
             context.countedErrorHandler().onError(e);
             return 0;
         }
     }
 
+    private int runArchive() {
+        return dataRound.getAsInt();
+    }
+
     @SuppressWarnings("PMD.ForLoopCanBeForeach") // An iterator would allocate.
     private void findWork(long logEnd) {
-        long sum = logEnd + pump.changes();
+        long data = logEnd;
+        long other = pump.changes();
         for (int i = 0; i < streams.images.size(); i++) {
             PublicationImage image = streams.images.get(i);
-            if (image.streamId() != INGRESS && image.streamId() != CONSENSUS) {
-                sum += DriverStreams.received(image);
+            if (image.streamId() == LOG) {
+                data += DriverStreams.received(image);
+            } else if (image.streamId() != INGRESS && image.streamId() != CONSENSUS) {
+                other += DriverStreams.received(image);
             }
         }
-        int eventsShift = hasReplays() ? 0 : UNREAD_EVENTS_SHIFT;
         for (int i = 0; i < streams.localPublications.size(); i++) {
             IpcPublication stream = streams.localPublications.get(i);
-            sum += DriverStreams.written(stream)
-                    >> (stream.streamId() == EventStreamFormat.STREAM_ID ? eventsShift : 0);
+            if (stream.streamId() == EventStreamFormat.STREAM_ID) {
+                data += DriverStreams.written(stream) >> (hasReplays() ? 0 : UNREAD_EVENTS_SHIFT);
+            } else {
+                other += DriverStreams.written(stream);
+            }
         }
-        isDue |= sum != lastSum;
-        lastSum = sum;
+        isDue |= data != lastData;
+        needsConductor |= other != lastOther;
+        lastData = data;
+        lastOther = other;
     }
 
     private boolean hasReplays() {
@@ -95,27 +113,31 @@ this.streams = pump.streams;
     /** Leaves any new work to the archive's thread. {@code logEnd} is how far a leader has released its log. */
     public void wake(long logEnd) {
         findWork(logEnd);
-        if (isDue) {
-            isDue = false;
-            bell.ring();
+        if (isDue || needsConductor) {
+            ring();
         }
     }
 
     /** Does any new work on this thread if it can, between two rounds of the node. Returns the work count. */
     public int run(long logEnd) {
         findWork(logEnd);
-        if (!isDue) {
-            return 0;
+        int work = 0;
+        if (isDue) {
+            long beganNs = System.nanoTime();
+            work = beganNs - retryNs < 0 ? ArchiveLoan.BUSY : loan.borrow();
+            lastTurnNs = System.nanoTime() - beganNs;
+            isDue = work > 0;
         }
-        long beganNs = System.nanoTime();
-        int work = beganNs - retryNs < 0 ? ArchiveLoan.BUSY : loan.borrow();
-        if (work == ArchiveLoan.BUSY) {
-            wake(logEnd);
-            return 0;
+        if (work == ArchiveLoan.BUSY || needsConductor) {
+            ring();
         }
-        isDue = work > 0;
-        lastTurnNs = System.nanoTime() - beganNs;
-        return work;
+        return Math.max(0, work);
+    }
+
+    private void ring() {
+        isDue = false;
+        needsConductor = false;
+        bell.ring();
     }
 
     /** The last {@link #run} has synced the log. */

@@ -74,7 +74,7 @@ public final class DriverPump implements AutoCloseable {
     private long maintainedBytes;
     private int singles;
     private int steps;
-private long changes;
+    private long changes;
     private boolean isHolding;
     private boolean isSenderDue;
     private long bulkNs = selectedNs;
@@ -235,7 +235,7 @@ private long changes;
                 bulkNs = nowNs;
             }
             changes += Integer.signum(steps);
-steps = Math.max(0, steps - 1);
+            steps = Math.max(0, steps - 1);
             maintainedNs = nowNs;
             maintainedBytes += bytes;
             work = steps + run(streams.conductor) + run(streams.receiver);
@@ -267,9 +267,11 @@ steps = Math.max(0, steps - 1);
     }
 
     /** Grows with all that a stream's length does not show: a filled gap, a new stream, a response to a command. */
-long changes() { return changes; }
+    long changes() {
+        return changes;
+    }
 
-Selector selector() {
+    Selector selector() {
         return sockets.selector;
     }
 

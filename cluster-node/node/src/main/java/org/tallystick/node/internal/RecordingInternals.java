@@ -2,13 +2,15 @@ package org.tallystick.node.internal;
 
 import io.aeron.Image;
 import io.aeron.driver.DutyCycleTracker;
+import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Field;
 import java.util.function.LongConsumer;
+import org.agrona.ErrorHandler;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 
-/** The archive's active recordings, for a sync level and write times per recording. Use it on the archive's thread. */
+/** The archive's active recordings, for a sync level and write times per recording. One thread at a time. */
 public final class RecordingInternals {
     private static final String CONDUCTOR = "io.aeron.archive.ArchiveConductor";
     private static final String SESSION = "io.aeron.archive.RecordingSession";
@@ -18,6 +20,8 @@ public final class RecordingInternals {
     private static final Field TRACKER = LOOKUPS.field(CONDUCTOR, "dutyCycleTracker", DutyCycleTracker.class);
     private static final Field SESSIONS = LOOKUPS.field(CONDUCTOR, "recordingSessionByIdMap", Long2ObjectHashMap.class);
     private static final Field BLOCK_LENGTH = LOOKUPS.field(SESSION, "blockLengthLimit", int.class);
+    private static final Field REPLAYS = LOOKUPS.field(CONDUCTOR, "replaySessionByIdMap", Long2ObjectHashMap.class);
+    private static final MethodHandle DO_WORK = LOOKUPS.handle("io.aeron.archive.Session", "doWork");
     private static final Field IMAGE = LOOKUPS.field(SESSION, "image", Image.class);
     private static final Field WRITER = LOOKUPS.field(SESSION, "recordingWriter", Object.class);
     private static final Field FORCE_WRITES = LOOKUPS.field(WRITER_CLASS, "forceWrites", boolean.class);
@@ -26,11 +30,33 @@ public final class RecordingInternals {
     public final TrackerSlot tracker;
 
     private final Long2ObjectHashMap<?> sessions;
+    private final Long2ObjectHashMap<?> replays;
 
     public RecordingInternals(Agent conductor) {
         LOOKUPS.require();
         tracker = new TrackerSlot(TRACKER, conductor);
         sessions = Lookups.get(SESSIONS, conductor);
+        replays = Lookups.get(REPLAYS, conductor);
+    }
+
+    /**
+     * Runs each recording and replay once. Aeron allows that on another thread, but binds its control sessions to the conductor's.
+     * So the conductor still answers all requests, and closes what has ended.
+     */
+    public int moveData(ErrorHandler errors) {
+        return run(sessions, errors) + run(replays, errors);
+    }
+
+    private static int run(Long2ObjectHashMap<?> all, ErrorHandler errors) {
+        int work = 0;
+        for (Object session : all.values()) {
+            try {
+                work += (int) DO_WORK.invoke(session);
+            } catch (Throwable e) {
+                errors.onError(e);
+            }
+        }
+        return work;
     }
 
     /** Lets the next write of a stream's recording end at a position at the latest, and take at most so many bytes. */

@@ -3,6 +3,7 @@ package org.tallystick.node.storage;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.driver.DutyCycleTracker;
 import java.util.function.LongSupplier;
+import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.tallystick.node.internal.RecordingInternals;
 
@@ -24,14 +25,26 @@ public final class PacedRecording extends DutyCycleTracker {
     }
 
     /** Call it before the archive's first round. {@code blockLength} is the longest write that the archive allows. */
-    public static void install(Agent conductor, LongSupplier limit, int blockLength) {
+    public static PacedRecording install(Agent conductor, LongSupplier limit, int blockLength) {
         RecordingInternals recordings = new RecordingInternals(conductor);
-        recordings.tracker.set(new PacedRecording(recordings, limit, blockLength));
+        PacedRecording paced = new PacedRecording(recordings, limit, blockLength);
+        recordings.tracker.set(paced);
+        return paced;
+    }
+
+    /** Records and replays once, while the archive's thread sleeps. Returns the work count. */
+    public int moveData(ErrorHandler errors) {
+        applyLimit();
+        return recordings.moveData(errors);
     }
 
     @Override
     public void reportMeasurement(long durationNs) {
         next.reportMeasurement(durationNs);
+        applyLimit();
+    }
+
+    private void applyLimit() {
         recordings.limitNextWrite(LOG_STREAM_ID, limit.getAsLong(), blockLength);
     }
 }

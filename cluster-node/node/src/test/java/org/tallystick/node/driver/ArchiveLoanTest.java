@@ -1,6 +1,7 @@
 package org.tallystick.node.driver;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,7 +9,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.NoOpIdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,16 +45,18 @@ final class ArchiveLoanTest {
     void shouldKeepTheNodeRunningWhileTheDiskStalls() {
         archive = () -> await(() -> standInRounds.get() >= 100);
         archiveThread.start();
-        assertTrue(borrow() > 0);
+        borrow();
+        assertTrue(standInRounds.get() >= 100);
     }
 
     @Test
-    void shouldServeAStandInThatWaitsForTheArchive() {
+    void shouldReturnTheArchiveToAStandInThatWaitsForIt() {
         archive = () -> await(() -> standInRounds.get() > 0);
-        node = () -> await(() -> borrowedRounds.get() >= 3);
+        node = () -> await(loan::ownsBoth);
         archiveThread.start();
         borrow();
-        assertTrue(borrowedRounds.get() >= 3);
+        assertEquals(1, standInRounds.get());
+        assertFalse(loan.ownsBoth());
     }
 
     @Test
@@ -71,19 +73,17 @@ final class ArchiveLoanTest {
 
     @Test
     void shouldGiveEachPartOneOwnerThroughManyHandovers() {
-        IdleStrategy forDriver = loan.withinRound(NoOpIdleStrategy.INSTANCE);
+
         archive = () -> {
             int before = standInRounds.get();
-            while (borrowedRounds.get() % 10 == 0 && standInRounds.get() == before) {
-                forDriver.idle();
-            }
+            await(() -> borrowedRounds.get() % 50 != 0 || standInRounds.get() > before);
         };
         archiveThread.start();
         for (int i = 0; i < 1000; i++) {
             bell.ring();
             borrow();
         }
-        assertTrue(standInRounds.get() >= 100);
+        assertTrue(standInRounds.get() >= 20);
     }
 
     private int borrow() {
