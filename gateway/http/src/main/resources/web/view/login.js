@@ -10,6 +10,7 @@ import { connect } from "../link/socket.js";
 // All tabs share the cookie. One that missed a change would show one user's orders and trade as another.
 const otherTabs = new BroadcastChannel("tallystick.session");
 let wantsUser = true;
+let lastChange = Promise.resolve();
 
 export function openLogin() {
   const { demoUsers } = state.session;
@@ -28,7 +29,10 @@ export function openLogin() {
 }
 
 async function changeSession(method, body, headers) {
-  await request(method, "/session", body, { headers });
+  // The response to a logout can come after its socket has closed, and would remove the cookie of the next login.
+  const change = lastChange.then(() => request(method, "/session", body, { headers }));
+  lastChange = change.catch(() => undefined);
+  await change;
   otherTabs.postMessage("changed");
   await connect();
 }
