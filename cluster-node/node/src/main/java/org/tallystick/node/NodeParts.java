@@ -59,7 +59,7 @@ final class NodeParts {
     /** Of the log, for an order that travels alone. */
     private static final int BYTES_A_COMMAND = 128;
 
-    private static final int RESERVED_ERROR_BYTES = 256 << 10;
+    private static final int RESERVED_ERROR_BYTES = 64 << 10;
     private static final int RESEED_EVERY = 1024;
     private static final int RULES_EVERY = 8;
     private static final String CONSENSUS = "the consensus module";
@@ -195,6 +195,9 @@ final class NodeParts {
         launchOwnConnections(contexts);
         launchService(contexts, storage);
         launchConsensus(contexts, storage, emptyStart);
+        reserveErrorLog(archive.context().archiveMarkFile().errorBuffer());
+        reserveErrorLog(container.context().errorLog().buffer());
+        reserveErrorLog(consensus().errorLog().buffer());
         dutyCycle.add("the statement of its rules", RULES_EVERY, () -> rules.poll(node.isReady()));
     }
 
@@ -222,7 +225,6 @@ final class NodeParts {
         } else if (loop != null) {
             dutyCycle.addServing(ARCHIVE, 1, loop::serveStandIn);
         }
-        reserveErrorLog(context.archiveMarkFile().errorBuffer());
     }
 
     /** Aeron notes an error in a sparse file before it tells the node. On a full disk, that would fault and hide the error. */

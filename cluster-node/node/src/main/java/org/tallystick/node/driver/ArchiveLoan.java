@@ -97,6 +97,7 @@ public final class ArchiveLoan {
         }
     }
 
+    @SuppressWarnings("PMD.AvoidCatchingThrowable") // The node's thread throws it.
     private void standIn() {
         isStandingIn = true;
         try {
@@ -113,7 +114,10 @@ public final class ArchiveLoan {
 
     /** How the archive waits within a round: as {@code driving} does, if its thread has the node too. */
     public IdleStrategy withinRound(IdleStrategy usual, IdleStrategy driving) {
-        return new Idle(work -> (isStandingIn ? driving : usual).idle(work));
+        return new Idle(work -> {
+            IdleStrategy present = isStandingIn ? driving : usual;
+            present.idle(work);
+        });
     }
 
     private record Idle(IntConsumer action) implements IdleStrategy {

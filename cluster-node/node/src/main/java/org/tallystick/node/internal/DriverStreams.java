@@ -12,6 +12,7 @@ import org.agrona.concurrent.ringbuffer.RingBuffer;
 import org.agrona.concurrent.status.Position;
 
 /** The agents and streams of a media driver, so that its one thread can serve only the streams that have work. */
+@SuppressWarnings("PMD.AvoidCatchingThrowable") // A method handle declares it.
 public final class DriverStreams {
     private static final String CONTEXT = "io.aeron.driver.MediaDriver$Context";
     private static final String CONDUCTOR = "io.aeron.driver.DriverConductor";

@@ -47,6 +47,7 @@ public final class RecordingInternals {
         return run(sessions, errors) + run(replays, errors);
     }
 
+    @SuppressWarnings("PMD.AvoidCatchingThrowable") // A method handle declares it.
     private static int run(Long2ObjectHashMap<?> all, ErrorHandler errors) {
         int work = 0;
         for (Object session : all.values()) {

@@ -157,6 +157,10 @@ final class Senders {
         }
     }
 
+    void onBenchmark(long connectionId) {
+        connection(connectionId).wantsRateNotice = true;
+    }
+
     void onAttached(int sessionId, long connectionId, int participantId) {
         Attachment known = attachments.get(sessionId);
         if (known != null && known.connectionId == connectionId) {

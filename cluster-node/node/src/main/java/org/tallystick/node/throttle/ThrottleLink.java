@@ -88,7 +88,7 @@ public final class ThrottleLink {
         int participantId = engine.venue().sessions().get(sessionId).participantId();
         tell(senders -> senders.onAttached(sessionId, connectionId, participantId));
         if (engine.venue().sessions().get(sessionId).name().startsWith(MessageLimits.BENCHMARK_SESSION)) {
-            tell(senders -> senders.connection(connectionId).wantsRateNotice = true);
+            tell(senders -> senders.onBenchmark(connectionId));
         }
     }
 
