@@ -202,8 +202,16 @@ function assess() {
   if (stale !== state.link.stale) set({ link: { ...state.link, stale } });
 }
 
+// A browser reports an error for a socket that is closed during its handshake, so that gets a second to finish.
+function discard(old) {
+  const close = () => old.close();
+  Object.assign(old, { onmessage: null, onclose: null, onopen: close });
+  if (old.readyState === WebSocket.CONNECTING) setTimeout(close, 1000);
+  else close();
+}
+
 function disconnect() {
-  if (socket) Object.assign(socket, { onmessage: null, onclose: null }).close();
+  if (socket) discard(socket);
   socket = undefined;
   state.link.open = false;
   assess();
