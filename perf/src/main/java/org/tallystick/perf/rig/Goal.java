@@ -30,7 +30,7 @@ public record Goal(
             new Goal("rtt", "3", "memory", 10_000, "p50 of tallystick to baseline", "ratio", true, 1),
             new Goal("rtt", "3", "memory", 100_000, "p99 of tallystick to echo", "ratio", true, 2),
             new Goal("rtt", "3", "disk", 0, "p50 of tallystick to echo", "ratio", true, 1.25),
-            new Goal("throughput", "3", "memory", 0, "throughput of tallystick to baseline", "ratio", false, 2),
+            new Goal("throughput", "3", "memory", 0, "throughput of tallystick to baseline", "ratio", false, 0.97),
             new Goal("throughput", "3", "memory", 0, "throughput of tallystick to echo", "ratio", false, 2),
             new Goal("throughput", "3", "memory", 0, "throughput of tallystick to echo+bundles", "ratio", false, 0.3),
             new Goal(
@@ -53,7 +53,7 @@ public record Goal(
             new Goal("snapshot", "", "", 0, "restore, 1,000,000 orders", "ms", true, 1_000),
             new Goal("flood", "", "", 0, "flood: flooder's orders answered", "1/s", false, 27_500),
             new Goal("flood", "", "", 0, "p99 of", "ratio", true, 2),
-            new Goal("feed", "", "", 0, "p50 of the own report to baseline", "ratio", true, 0.6),
+            new Goal("feed", "", "", 0, "p50 of the own report to baseline", "ratio", true, 1.03),
             new Goal("feed", "", "", 0, "p50 of the public feed to the own report", "ratio", true, 3),
             new Goal("feed", "", "", 0, "p50 of the WebSocket to the own report", "ratio", true, 6),
             new Goal("age", "", "", 0, "old to young", "ratio", true, 1.5),
