@@ -36,7 +36,11 @@ final class EventLoop implements AutoCloseable {
     /** A batch of more bytes has too many orders to wake for each. */
     private static final int SMALL_BATCH = 1024;
 
+    /** On a saturated machine, a follower that wakes for each datagram takes the core from the leader that sends it. */
+    private static final long FOLLOWER_NAP_NS = 500_000;
+
     private final ExchangeNode node;
+    private final boolean isCrowded;
     private final DriverPump pump;
     private final BatchInterval interval;
     private final BatchPacer pacer;
@@ -66,6 +70,7 @@ final class EventLoop implements AutoCloseable {
     EventLoop(ExchangeNode node, MediaDriver.Context driver, Doorbell archiveThread) {
         long nowNs = System.nanoTime();
         this.node = node;
+        isCrowded = node.isHostCrowded();
         pump = new DriverPump(driver, this::maySend);
         interval = new BatchInterval(
                 node.maxBatchInterval(), () -> node.times().cores().withheldNs());
@@ -204,6 +209,9 @@ final class EventLoop implements AutoCloseable {
     /** Returns false on timeout. */
     private boolean sleep(long timeoutMs) {
         isSelfContained = true;
+        if (isCrowded && !isLeader && load.isSaturating()) {
+            return pump.beforeSleep() > 0 || Sleeper.current().sleep(FOLLOWER_NAP_NS);
+        }
         long remainingNs = pacer.remainingNs(System.nanoTime());
         if (remainingNs > 0 && committed >= pacer.releasedEnd() && pacer.lastLength() > SMALL_BATCH) {
             // Orders keep their sequence in the socket until the next batch.

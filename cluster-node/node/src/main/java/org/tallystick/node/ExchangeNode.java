@@ -437,6 +437,11 @@ public final class ExchangeNode implements Agent {
         return times;
     }
 
+    /** Whether the host has more members than cores. */
+    boolean isHostCrowded() {
+        return nodesOnHost() > Runtime.getRuntime().availableProcessors();
+    }
+
     /** Members with this node's host name, itself included. */
     int nodesOnHost() {
         long members = config.members().stream()

@@ -20,7 +20,7 @@ final class NodeIdle {
         this.node = node;
         polling = (threading.isOneThread() ? threading : Threading.QUIET).newIdleStrategy();
         isYielding = threading == Threading.LOCAL;
-        isCrowded = isYielding && node.nodesOnHost() > Runtime.getRuntime().availableProcessors();
+        isCrowded = isYielding && node.isHostCrowded();
         if (threading.sleepsUntilWoken()) {
             Sleeper.sharpenTimers();
         }

@@ -8,9 +8,13 @@ public final class HeavyLoad {
     /** That is 50,000 orders a second.  */
     private static final long GREAT_LOAD_NS_A_COMMAND = 20_000;
 
+    /** That is 250,000 orders a second. */
+    private static final long SATURATING_NS_A_COMMAND = 4_000;
+
     private long lookedNs;
     private long lookedCommands;
     private boolean isLoadGreat;
+    private boolean isSaturating;
 
     public HeavyLoad(long nowNs, long commands) {
         lookedNs = nowNs;
@@ -20,9 +24,15 @@ public final class HeavyLoad {
     public boolean isPresent(long nowNs, long commands) {
         if (nowNs - lookedNs >= SPAN_NS) {
             isLoadGreat = commands - lookedCommands >= (nowNs - lookedNs) / GREAT_LOAD_NS_A_COMMAND;
+            isSaturating = commands - lookedCommands >= (nowNs - lookedNs) / SATURATING_NS_A_COMMAND;
             lookedNs = nowNs;
             lookedCommands = commands;
         }
         return isLoadGreat;
+    }
+
+    /** Whether the load that {@link #isPresent} last measured makes orders queue on shared cores. */
+    public boolean isSaturating() {
+        return isSaturating;
     }
 }

@@ -16,4 +16,15 @@ final class HeavyLoadTest {
         assertTrue(load.isPresent(41 * MS, 2_000));
         assertFalse(load.isPresent(240 * MS, 4_000));
     }
+
+    @Test
+    void shouldSaturateOnlyAtAFarHigherRate() {
+        HeavyLoad load = new HeavyLoad(0, 0);
+        assertTrue(load.isPresent(20 * MS, 2_000));
+        assertFalse(load.isSaturating());
+        assertTrue(load.isPresent(40 * MS, 7_000));
+        assertTrue(load.isSaturating());
+        assertFalse(load.isPresent(60 * MS, 7_000));
+        assertFalse(load.isSaturating());
+    }
 }
