@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +31,6 @@ import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.embedded.RemoteExchange;
-import org.tallystick.engine.block.BlockHashes;
 import org.tallystick.engine.block.Blocks;
 import org.tallystick.node.ExchangeNode;
 import org.tallystick.node.NodeConfig;
@@ -207,14 +207,23 @@ final class ResizeTest {
         cluster(DONE, "upgrade", "from now on");
     }
 
+    /** A majority judges a block, so a slow member's hash may always be missing from the latest. */
     private boolean hasAgreedBlock(int members) {
+        // The leader takes neither connections nor hashes during a snapshot, so let a block pass between two.
+        long seq = lastSeq();
+        Polling.await("the end of a block", () -> lastSeq() > seq);
         cluster().snapshot(Polling.TIMEOUT);
         NodeFolder node = NodeFolder.open(data(members - 1));
         Blocks blocks = LogReplay.engineOf(node, node.snapshots().get(0)).blocks();
-        BlockHashes last = blocks.report(blocks.judgedBlock());
         assertEquals(Blocks.NONE, blocks.disputedBlock());
         assertEquals(Blocks.NONE, blocks.divergedBlock(members - 1));
-        return last != null && last.memberCount() == members && last.reported() == members;
+        return LongStream.rangeClosed(blocks.firstInWindow(), blocks.judgedBlock())
+                .mapToObj(blocks::report)
+                .anyMatch(hashes -> hashes != null && hashes.memberCount() == members && hashes.reported() == members);
+    }
+
+    private long lastSeq() {
+        return cluster().glance().nodes().get(0).market().lastSeq();
     }
 
     private void killResize(int size, BooleanSupplier when) throws IOException, InterruptedException {
