@@ -26,7 +26,7 @@ public final class BatchInterval {
     private static final double MOST_GROWTH = 0.12;
 
     /** Up to this many typical commit times, an interval costs little, and is given up slowly. */
-    private static final double CHEAP_IN_COMMITS = 1.75;
+    private static final double CHEAP_IN_COMMITS = 2.25;
 
     /** Spans without a stall, after which a cheap and a costly interval shrink fastest. */
     private static final double CHEAP_PATIENCE = 400;
