@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -175,6 +176,13 @@ public final class NodeStorage implements AutoCloseable {
         }
     }
 
+    /** Forces events that nobody waits for. Members take turns, so that they do not hold up their logs at the same moment. */
+    public void forceEventsInTurn(long position) {
+        if (isSynced) {
+            recorder.forceInTurn(position);
+        }
+    }
+
     /** Whether the events up to a position are as durable as the log. Throws if the node has failed before that. */
     public boolean areEventsForced(long position) {
         if (!isSynced || recorder.events.forcedPosition() >= position) {
@@ -207,6 +215,9 @@ public final class NodeStorage implements AutoCloseable {
 
     /** Forces events and then writes their high-water mark, on a thread of its own. The newest mark counts. */
     static final class HighWaterMarkRecorder implements AutoCloseable {
+        /** Five turns fit between two timer events. */
+        private static final long TURN_NS = TimeUnit.MILLISECONDS.toNanos(16);
+
         private final HighWaterMarkFile file;
         private final Path clusterFolder;
         private final ReseedNote reseed;
@@ -214,10 +225,12 @@ public final class NodeStorage implements AutoCloseable {
         private final AtomicReference<HighWaterMark> next = new AtomicReference<>();
         private final AtomicLong eventsToForce = new AtomicLong();
         private final Thread thread;
+        private final long turnDelayNs;
 
         /** Null with durability memory, and until the events are recorded. */
         private volatile EventForcer events;
 
+        private volatile long eventsInTurn;
         private volatile boolean isClosing;
         private volatile boolean isCatchingUp;
         private NodeStateFile nodeState;
@@ -230,6 +243,7 @@ public final class NodeStorage implements AutoCloseable {
             this.isCatchingUp = reseed.exists();
             this.clusterFolder = clusterFolder;
             this.failStop = failStop;
+            turnDelayNs = (memberId + 1) * TURN_NS;
             thread = new Thread(this::run, "exchange-mark-" + memberId);
             thread.setDaemon(true);
             thread.start();
@@ -243,6 +257,11 @@ public final class NodeStorage implements AutoCloseable {
         /** Hands over a mark to be written; its candidate term is filled in here. */
         void offer(HighWaterMark mark) {
             next.set(mark);
+            LockSupport.unpark(thread);
+        }
+
+        void forceInTurn(long eventPosition) {
+            eventsInTurn = eventPosition;
             LockSupport.unpark(thread);
         }
 
@@ -283,6 +302,10 @@ public final class NodeStorage implements AutoCloseable {
                         }
                     } else if (isLast) {
                         return;
+                    } else if (events != null && eventsInTurn > events.forcedPosition()) {
+                        // Any other request ends this wait.
+                        LockSupport.parkNanos(this, turnDelayNs);
+                        events.force(eventsInTurn);
                     } else {
                         LockSupport.park(this);
                     }

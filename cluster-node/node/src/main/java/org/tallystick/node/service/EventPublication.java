@@ -42,7 +42,7 @@ final class EventPublication implements FrameSink, AutoCloseable {
     private static final int FRAMES_A_TURN = 16;
 
     /** Bounds what a snapshot waits for, and what the log's next force may find queued at the disk. */
-    private static final long UNFORCED_BYTES = 512 << 10;
+    private static final long UNFORCED_BYTES = 192 << 10;
 
     private final NodeStorage storage;
     private final IdleStrategy idle;
@@ -153,7 +153,7 @@ final class EventPublication implements FrameSink, AutoCloseable {
     void limitUnforced() {
         long recorded = recordedPosition();
         if (!storage.areEventsForced(recorded - UNFORCED_BYTES)) {
-            storage.forceEvents(recorded);
+            storage.forceEventsInTurn(recorded);
         }
     }
 
