@@ -139,6 +139,9 @@ class PowerLossTest {
         try (DataFolder data = DataFolder.take(copy.path);
                 NodeStorage storage = NodeStorage.open(data, config, config.storage(), failStop, note -> {})) {
             storage.onEventRecording(copy.events());
+            assertFalse(storage.areEventsForced(SEGMENT_LENGTH / 2));
+            storage.forceEventsInTurn(SEGMENT_LENGTH / 2);
+            Polling.await(() -> storage.areEventsForced(SEGMENT_LENGTH / 2), Polling::pause);
             assertFalse(storage.areEventsForced(SEGMENT_LENGTH));
             storage.forceEvents(SEGMENT_LENGTH);
             Polling.await(() -> storage.areEventsForced(SEGMENT_LENGTH), Polling::pause);
