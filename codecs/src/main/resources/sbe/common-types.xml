@@ -308,9 +308,9 @@
         <validValue name="UNKNOWN_SHARD" description="The shard is not linked: it does not exist, or no relay has reached both shards yet" sinceVersion="2">155</validValue>
         <validValue name="OTHER_CLUSTER" description="The shard's cluster id differs from the one in the command" sinceVersion="2">156</validValue>
         <validValue name="TRANSFER_OUT_OF_ORDER" description="This is not the next transfer between the two shards; one of them may have been restored from a backup" sinceVersion="2">157</validValue>
-        <validValue name="STALE_PRICE" description="The index or mark price is stale, so only orders that reduce a position are accepted" sinceVersion="3">160</validValue>
+        <validValue name="STALE_PRICE" description="The index or mark price is in doubt. Positions can be reduced, but their collateral cannot be spent or withdrawn" sinceVersion="3">160</validValue>
         <validValue name="REFERENCE_TOO_OLD" description="A payment with this reference was already booked, too long ago to compare its details" sinceVersion="3">161</validValue>
-        <validValue name="PRICE_JUMP" description="The index or mark price moves further than the price guard allows" sinceVersion="3">162</validValue>
+        <validValue name="PRICE_JUMP" description="An index, mark or final price, or a funding rate, is beyond what the price guard allows" sinceVersion="3">162</validValue>
         <validValue name="NO_HELD_PRICE" description="The price guard holds no price to confirm" sinceVersion="3">163</validValue>
       <validValue name="FROZEN" description="The money of the account or its participant is frozen" sinceVersion="3">170</validValue>
       <validValue name="OPEN_ORDERS" description="An account still has live orders" sinceVersion="3">171</validValue>
@@ -323,6 +323,7 @@
       <validValue name="MONEY_HELD" description="The money is held after a restore, until an operator has run 'tally shards reconcile'" sinceVersion="3">180</validValue>
       <validValue name="OTHER_GENERATION" description="A shard was restored after the command was prepared" sinceVersion="3">181</validValue>
       <validValue name="CLOCK_NOT_AHEAD" description="Engine time is not ahead of the clock" sinceVersion="3">179</validValue>
+        <validValue name="LOSS_UNPAID" description="The trade cannot be busted, because one of its accounts has since left a loss unpaid" sinceVersion="4">182</validValue>
     </enum>
 
     <type name="ClOrdText" primitiveType="char" length="36" characterEncoding="US-ASCII" description="Text id of an order: printable ASCII, padded with zero bytes; empty where it has none"/>
@@ -351,6 +352,7 @@
         <validValue name="HELD" description="A leg of a bracket whose entry has not traded">5</validValue>
         <validValue name="AWAITING_AUCTION" description="For an auction that has not begun">6</validValue>
         <validValue name="IN_AUCTION" description="A market order that waits for the uncross">7</validValue>
+        <validValue name="AT_BAND" description="A triggered reduce-only stop that waits until the price bands let it trade" sinceVersion="4">8</validValue>
     </enum>
     <enum name="RestateReason" encodingType="uint8" description="Why the exchange changed an order (compare FIX 378)">
         <validValue name="TRIGGERED" description="A stop was triggered">1</validValue>
@@ -364,6 +366,8 @@
         <validValue name="OTHER_FILLED" description="The linked order traded, which reduced this one by the same quantity" sinceVersion="2">9</validValue>
         <validValue name="POSITION_REDUCED" description="A reduce-only order shrank to its position" sinceVersion="3">10</validValue>
         <validValue name="DEFERRED" description="A pegged order or a triggered stop waits outside the book for the work budget" sinceVersion="4">11</validValue>
+        <validValue name="PRICE_BAND" description="A price band, or the auction that it started, left a reduce-only stop unfilled" sinceVersion="4">12</validValue>
+        <validValue name="AMENDED" description="Its prices were rounded to a new tick" sinceVersion="4">13</validValue>
     </enum>
     <enum name="OrderField" encodingType="uint8" description="A field of an order: the one that caused a reject (compare FIX 371), or the tag of a tagged attribute">
         <validValue name="INSTRUMENT">1</validValue>
@@ -562,6 +566,8 @@
         <validValue name="FROM_SHARD" description="Received from another shard">19</validValue>
         <validValue name="SHARD_RETURN" description="The other shard could not book it">20</validValue>
         <validValue name="BUDGET" description="The common fund tops up a derivative's insurance fund for a liquidation order" sinceVersion="3">21</validValue>
+        <validValue name="REFUND" description="The part of a liquidation charge that the fee and the closing cost left over" sinceVersion="4">22</validValue>
+        <validValue name="DEBT" description="An account repays a loss that it had left unpaid" sinceVersion="4">23</validValue>
     </enum>
     <enum name="ShardTransferStatus" encodingType="uint8" description="The outcome of a transfer to another shard. With all but the first two, the money is returned">
         <validValue name="UNDER_WAY">1</validValue>
@@ -582,6 +588,7 @@
         <validValue name="INDEX" description="A new index left the mark price outside its band" sinceVersion="3">6</validValue>
         <validValue name="TERMS" description="New margin terms" sinceVersion="3">7</validValue>
         <validValue name="UPGRADE" description="The upgrade to version 4 of the rules" sinceVersion="3">8</validValue>
+        <validValue name="PRE_FUNDING" description="Settles trading profit at the current mark price, so that funding is booked apart from it" sinceVersion="4">9</validValue>
     </enum>
     <enum name="PositionCause" encodingType="uint8" description="Why a position changes">
         <validValue name="TRADE">1</validValue>
@@ -590,9 +597,16 @@
         <validValue name="EXPIRY">4</validValue>
         <validValue name="DELEVERAGING" description="Closed against a liquidated position, without a trade" sinceVersion="3">5</validValue>
     </enum>
+    <enum name="DebtCause" encodingType="uint8" description="Why a debt changes">
+        <validValue name="UNPAID" description="The account left a loss unpaid">1</validValue>
+        <validValue name="REPAID" description="It was taken from the available balance, in whole or in part">2</validValue>
+        <validValue name="WRITTEN_OFF" description="The account has nothing left in the asset">3</validValue>
+    </enum>
+
     <enum name="OutsidePrice" encodingType="uint8" description="An external price, which is given to the exchange">
         <validValue name="INDEX">1</validValue>
         <validValue name="MARK">2</validValue>
+        <validValue name="FINAL" description="A final price, also that of a delisting" sinceVersion="4">3</validValue>
     </enum>
     <enum name="CapacityKind" encodingType="uint8" description="A capacity limit of the genesis">
       <validValue name="OPEN_ORDERS">1</validValue>

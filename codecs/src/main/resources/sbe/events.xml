@@ -238,6 +238,8 @@
         <field name="markKind" id="5839" type="MarkKind"/>
         <field name="rate" id="5811" type="OptionalRate" description="Of funding, where it was given"/>
         <field name="fundingPerLot" id="5840" type="WideAmount" description="What a long lot owes and a short lot is due; 0 without funding"/>
+        <field name="fundingFraction" id="6708" type="OptionalNumber" sinceVersion="4" description="With a funding period: the billionths of the smallest unit that a lot owes beyond fundingPerLot, with the same sign"/>
+        <field name="scheduledTime" id="6709" type="OptionalTimeNs" sinceVersion="4" description="When scheduled funding was due"/>
     </sbe:message>
     <sbe:message name="IndexSet" id="33" sinceVersion="2" description="A derivative has an index price">
         <field name="instrumentId" id="48" type="Id"/>
@@ -248,6 +250,12 @@
         <field name="price" id="44" type="Price"/>
         <field name="anchorPrice" id="6004" type="Price" description="The latest index or given mark price that was accepted"/>
         <field name="heldKind" id="6007" type="OutsidePrice"/>
+    </sbe:message>
+
+    <sbe:message name="FundingForecast" id="430" sinceVersion="4" description="The time or the expected rate of the next scheduled funding has changed. Expiry ends the schedule without this event">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="nextFundingTime" id="6704" type="OptionalTimeNs" description="Absent while no funding is scheduled"/>
+        <field name="nextFundingRate" id="6705" type="OptionalRate" description="What longs pay then, if prices and phase stay as they are"/>
     </sbe:message>
 
     <!-- Topic INSTRUMENTS -->
@@ -281,9 +289,10 @@
         <field name="referencePrice" id="5652" type="OptionalPrice" description="Of the collar and the dynamic band"/>
         <field name="staticReferencePrice" id="5653" type="OptionalPrice"/>
     </sbe:message>
-    <sbe:message name="ReferencePriceSet" id="43" sinceVersion="2" description="An operator set both reference prices">
+    <sbe:message name="ReferencePriceSet" id="43" sinceVersion="2" description="An operator, or a derivative's new anchor, set both reference prices">
         <field name="instrumentId" id="48" type="Id"/>
         <field name="price" id="44" type="Price"/>
+        <field name="anchored" id="6710" type="uint8" sinceVersion="4" description="1 if trades no longer move them, until the next ProtectionSet"/>
     </sbe:message>
     <sbe:message name="CalendarSet" id="44" sinceVersion="2" description="The steps of a calendar from an instant on were replaced">
         <field name="calendar" id="5632" type="Name"/>
@@ -342,6 +351,14 @@
     <sbe:message name="LiquidationBudgetSet" id="142" sinceVersion="3" description="What the insurance fund may spend on the liquidation orders of a derivative in one UTC day">
         <field name="instrumentId" id="48" type="Id"/>
         <field name="amount" id="5807" type="Amount"/>
+    </sbe:message>
+
+    <sbe:message name="SettlementTermsSet" id="440" sinceVersion="4" description="A derivative's liquidation fee, funding terms and basis, when it is defined and after each change">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="liquidationFeePpm" id="6700" type="OptionalPpm" description="On the liquidated value. Absent where the insurance fund keeps the whole charge"/>
+        <field name="fundingPeriodMs" id="6701" type="OptionalMillis" description="The time in which the whole premium is paid. Absent for a future, and where funding follows version 4 of the rules"/>
+        <field name="fundingIntervalMs" id="6702" type="OptionalMillis" description="Between scheduled fundings; absent without a schedule"/>
+        <field name="basisPpm" id="6703" type="OptionalPpm" description="What a future's anchor adds to each new index price; absent for none"/>
     </sbe:message>
 
     <!-- Topic ACCOUNTS -->
@@ -630,6 +647,22 @@
         <field name="charges" id="6014" type="Amount" description="What the liquidated accounts paid in this settlement cycle"/>
         <field name="spent" id="6015" type="Amount" description="Of the budget: what the liquidation account lost beyond the charges"/>
         <field name="spentToday" id="6009" type="Amount" description="Including this settlement cycle"/>
+    </sbe:message>
+
+    <sbe:message name="DebtChanged" id="490" sinceVersion="4" description="What an account owes to an insurance fund in one asset">
+        <field name="assetId" id="5806" type="Id"/>
+        <field name="accountId" id="1" type="Id"/>
+        <field name="instrumentId" id="48" type="OptionalId" description="Whose fund is owed; absent for the common fund"/>
+        <field name="debt" id="6706" type="Amount" description="Afterwards"/>
+        <field name="debtCause" id="6707" type="DebtCause"/>
+    </sbe:message>
+
+    <sbe:message name="PositionExpired" id="491" sinceVersion="4" description="Expiry or delisting ends a position at the final price. Its PositionChanged follows">
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="accountId" id="1" type="Id"/>
+        <field name="price" id="44" type="Price"/>
+        <field name="position" id="5828" type="WideQuantity" description="As it was before"/>
+        <field name="sessionId" id="5005" type="OptionalId" description="Gets the LiquidationReport"/>
     </sbe:message>
     <sbe:message name="ReferencesForgotten" id="194" sinceVersion="3" description="The capacity for payment references is used up: a repeat of one of these would be booked again">
         <field name="participantId" id="453" type="Id"/>

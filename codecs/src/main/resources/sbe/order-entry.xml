@@ -803,12 +803,32 @@
     <sbe:message name="PriceGuardRequest" id="137" sinceVersion="3" description="Set or remove the guard on the external prices of a derivative">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
-        <field name="maxJump" id="6002" type="OptionalPercent" description="Percent by which an index or a given mark price may differ from the previous one; default: no guard"/>
+        <field name="maxJump" id="6002" type="OptionalPercent" description="Percent by which an index, a given mark or a final price may differ from the previous one; default: no guard"/>
     </sbe:message>
-    <sbe:message name="PriceConfirmationRequest" id="138" sinceVersion="3" description="Apply the index or mark that the price guard has rejected">
+    <sbe:message name="PriceConfirmationRequest" id="138" sinceVersion="3" description="Apply the price that the price guard has rejected">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
         <field name="price" id="44" type="Price" description="The rejected price, or a newer one within the guard's maximum jump of it"/>
+    </sbe:message>
+
+    <sbe:message name="LiquidationFeeRequest" id="170" sinceVersion="4" description="Set a derivative's liquidation fee">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="liquidationFeePpm" id="6700" type="OptionalPpm" description="The fee on the liquidated value in parts per million, at most the liquidation range; default: 5000"/>
+    </sbe:message>
+
+    <sbe:message name="FundingTermsRequest" id="171" sinceVersion="4" description="Set a perpetual's funding period and schedule">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="fundingPeriodMs" id="6701" type="OptionalMillis" description="The milliseconds in which the whole premium is paid, at least 1000; default: unchanged, or 8 hours"/>
+        <field name="fundingIntervalMs" id="6702" type="OptionalMillis" description="The milliseconds between scheduled fundings, at least 1000, or 0 for no schedule; default: unchanged"/>
+    </sbe:message>
+
+    <sbe:message name="BasisRequest" id="172" sinceVersion="4" description="Set how far a future stands from its index">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="basisPpm" id="6703" type="Ppm" description="The basis in parts per million of the index, negative for a discount. It applies from the next index price"/>
+        <field name="maxBasisPpm" id="6711" type="OptionalPpm" description="The largest basis to accept, at most 500000; default: 100000"/>
     </sbe:message>
     <sbe:message name="FrameJoiningRequest" id="139" sinceVersion="3" description="Set whether the commands of one CommandRows share a frame of the event stream">
         <field name="header" id="5000" type="commandHeader"/>
@@ -1185,6 +1205,12 @@
         <field name="budget" id="6008" type="OptionalAmount" sinceVersion="3" description="For liquidation orders, in one UTC day"/>
         <field name="spentToday" id="6009" type="OptionalAmount" sinceVersion="3" description="Of that budget"/>
         <field name="stale" id="6010" type="uint8" sinceVersion="3" description="1 while only orders that reduce a position are accepted"/>
+        <field name="liquidationFeePpm" id="6700" type="OptionalPpm" sinceVersion="4" description="On the liquidated value. Absent where the insurance fund keeps the whole charge"/>
+        <field name="fundingPeriodMs" id="6701" type="OptionalMillis" sinceVersion="4" description="The time in which the whole premium is paid. Absent for a future, and where funding follows version 4 of the rules"/>
+        <field name="fundingIntervalMs" id="6702" type="OptionalMillis" sinceVersion="4" description="Between scheduled fundings; absent without a schedule"/>
+        <field name="basisPpm" id="6703" type="OptionalPpm" sinceVersion="4" description="What a future's anchor adds to each new index price; absent for none"/>
+        <field name="nextFundingTime" id="6704" type="OptionalTimeNs" sinceVersion="4" description="Absent while no funding is scheduled"/>
+        <field name="nextFundingRate" id="6705" type="OptionalRate" sinceVersion="4" description="What longs pay then, if prices and phase stay as they are"/>
         <group name="tiers" id="5799" dimensionType="groupSizeEncoding" description="Margin tiers of a derivative, ascending; the first is from 0">
             <field name="fromValue" id="5800" type="Amount"/>
             <field name="initialPpm" id="5801" type="Ppm"/>
@@ -1201,6 +1227,7 @@
         <field name="hold" id="5824" type="Amount"/>
         <field name="margin" id="5825" type="WideAmount"/>
         <field name="available" id="5826" type="WideAmount"/>
+        <field name="debt" id="6706" type="OptionalAmount" sinceVersion="4" description="What the account owes to an insurance fund; absent for nothing"/>
     </sbe:message>
     <sbe:message name="ListedPosition" id="86" sinceVersion="2" description="An entry of the list POSITIONS">
         <field name="header" id="5000" type="reportHeader"/>
@@ -1298,10 +1325,10 @@
         <field name="header" id="5000" type="reportHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
         <field name="accountId" id="1" type="Id"/>
-        <field name="eventSeq" id="5064" type="Sequence" description="Of its ClosedOut or Deleveraged event"/>
+        <field name="eventSeq" id="5064" type="Sequence" description="Of its ClosedOut, Deleveraged or PositionExpired event"/>
         <field name="price" id="44" type="Price"/>
-        <field name="charge" id="6003" type="Amount" description="What the account paid to the insurance fund; 0 with DELEVERAGING"/>
-        <field name="positionCause" id="5848" type="PositionCause" description="CLOSE_OUT or DELEVERAGING"/>
+        <field name="charge" id="6003" type="Amount" description="With CLOSE_OUT, what the account paid to the insurance fund, before any refund; else 0"/>
+        <field name="positionCause" id="5848" type="PositionCause" description="CLOSE_OUT, DELEVERAGING or EXPIRY"/>
         <field name="change" id="5849" type="WideQuantity" description="Negative where a long was reduced"/>
         <field name="position" id="5828" type="WideQuantity" description="What is left"/>
     </sbe:message>

@@ -377,6 +377,10 @@
             <field name="instrumentId" id="48" type="Id"/>
         </group>
     </sbe:message>
+
+    <sbe:message name="DefaultedTradesRecord" id="98" sinceVersion="4" description="The trades of the preceding TradeChunk after which one of their accounts left a loss unpaid">
+        <field name="tradeBits" id="6712" type="int64" description="A bit for each, the lowest for the first"/>
+    </sbe:message>
     <sbe:message name="AssetRecord" id="59" sinceVersion="2" description="In order of asset id; its balances follow">
         <field name="assetId" id="5806" type="Id"/>
         <field name="decimals" id="5804" type="uint8"/>
@@ -390,6 +394,12 @@
             <field name="accountId" id="1" type="Id"/>
             <field name="balance" id="5823" type="Amount" description="Cash and hold together"/>
         </group>
+    </sbe:message>
+
+    <sbe:message name="DebtRecord" id="97" sinceVersion="4" description="An account's debt, after the balances of its asset">
+        <field name="accountId" id="1" type="Id"/>
+        <field name="instrumentId" id="48" type="OptionalId" description="Whose fund is owed; absent for the common fund"/>
+        <field name="debt" id="6706" type="Amount"/>
     </sbe:message>
     <sbe:message name="ClearingRecord" id="61" sinceVersion="2" description="In order of instrument id, after all assets; its positions follow">
         <field name="instrumentId" id="48" type="Id"/>
@@ -428,6 +438,15 @@
         <field name="spent" id="6015" type="Amount" description="On the day below"/>
         <field name="spentDay" id="6019" type="Count" description="Days since the Unix epoch"/>
         <field name="bookPremium" id="6020" type="WideAmount" description="Sum of mark less anchor, in ticks, times nanoseconds"/>
+    </sbe:message>
+
+    <sbe:message name="SettlementTermsRecord" id="96" sinceVersion="4" description="Follows the SafeguardsRecord of a derivative under version 5 of the rules">
+        <field name="liquidationFeePpm" id="6700" type="OptionalPpm" description="On the liquidated value. Absent where the insurance fund keeps the whole charge"/>
+        <field name="fundingPeriodMs" id="6701" type="OptionalMillis" description="The time in which the whole premium is paid. Absent for a future, and where funding follows version 4 of the rules"/>
+        <field name="fundingIntervalMs" id="6702" type="OptionalMillis" description="Between scheduled fundings; absent without a schedule"/>
+        <field name="basisPpm" id="6703" type="OptionalPpm" description="What a future's anchor adds to each new index price; absent for none"/>
+        <field name="nextFundingTime" id="6704" type="OptionalTimeNs" description="Absent while no funding is scheduled"/>
+        <field name="nextFundingRate" id="6705" type="OptionalRate" description="What longs pay then, if prices and phase stay as they are"/>
     </sbe:message>
     <sbe:message name="PositionSessionChunk" id="71" sinceVersion="3" description="Follows it: the session that traded last in each position, by account id">
         <group name="sessions" id="6100" dimensionType="groupSizeEncoding">

@@ -40,6 +40,7 @@ public final class PriceProtection {
     private Settings settings = Settings.NONE;
     private long reference = ABSENT;
     private long staticReference = ABSENT;
+    private boolean isAnchored;
 
     // Worked out from the above when they are asked for.
     private boolean isCurrent;
@@ -73,16 +74,28 @@ public final class PriceProtection {
         isCurrent = false;
     }
 
+    /** Sets whether the reference prices follow a derivative's anchor alone, so that trades do not move them. */
+    public void anchored(boolean followsAnchor) {
+        isAnchored = followsAnchor;
+    }
+
+    /** Whether trades leave the reference prices where they are. */
+    public boolean isAnchored() {
+        return isAnchored;
+    }
+
     /** A trade in continuous trading moves the reference price. It is the static one too where there is none yet. */
     public void traded(long price) {
-        if (price != reference) {
+        if (price != reference && !isAnchored) {
             references(price, staticReference == ABSENT ? price : staticReference);
         }
     }
 
     /** A trade in an auction moves both reference prices. */
     public void auctioned(long price) {
-        references(price, price);
+        if (!isAnchored) {
+            references(price, price);
+        }
     }
 
     /** The price around which the collar and the dynamic band lie, or {@link #ABSENT}. */

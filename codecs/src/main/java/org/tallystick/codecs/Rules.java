@@ -50,7 +50,11 @@ public record Rules(int version) {
         /** An event gives a session's report number wherever reports without an event follow one that has an event. */
         COUNTED_REPORTS(5),
         /** All that one entry of the log causes shares one budget, and what exceeds it waits for the timer. */
-        WORK_BUDGET(5);
+        WORK_BUDGET(5),
+        /** Refunds, funding periods, debts and a basis. Bands follow the anchor, and doubtful prices lock collateral. */
+        FAIR_CLEARING(5),
+        /** Stops survive bands, new ticks and partial liquidations. Reduce-only orders pass the minimum, and join auctions. */
+        LASTING_STOPS(5);
 
         private final int since;
 

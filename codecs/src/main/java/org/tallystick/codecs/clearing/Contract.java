@@ -224,6 +224,22 @@ public final class Contract {
         return share(markTicks, rangePpm);
     }
 
+    /** The rate of the {@link #step}, in parts per million. */
+    public int stepPpm() {
+        return stepPpm;
+    }
+
+    /** The rate of the {@link #range}, in parts per million. */
+    public int rangePpm() {
+        return rangePpm;
+    }
+
+    /** The anchor that an index price gives, in ticks. The basis may be {@link ClearingTerms#ABSENT}. */
+    public long anchor(long indexTicks, int basisPpm) {
+        long distance = basisPpm == ClearingTerms.ABSENT ? 0 : share(indexTicks, Math.abs(basisPpm));
+        return basisPpm < 0 ? indexTicks - distance : indexTicks + Math.min(distance, mostTicks() - indexTicks);
+    }
+
     /** How far a computed mark may be from the latest index or given mark, in ticks. */
     public long band(long anchorTicks) {
         return range(anchorTicks) / 3;

@@ -44,6 +44,7 @@ public final class RejectCauses {
                     PRICE_COLLAR,
                     UNKNOWN_TRADE,
                     ALREADY_BUSTED,
+                    LOSS_UNPAID,
                     UNKNOWN_CALENDAR,
                     NO_NEXT_STEP,
                     SESSION_IN_USE,

@@ -91,6 +91,7 @@ public final class ApiException extends RuntimeException {
                     LIMIT_EXCEEDED,
                     PRICE_COLLAR,
                     ALREADY_BUSTED,
+                    LOSS_UNPAID,
                     NO_NEXT_STEP,
                     OPEN_ORDERS,
                     OPEN_POSITIONS,
