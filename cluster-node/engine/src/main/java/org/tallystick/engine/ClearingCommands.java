@@ -10,15 +10,18 @@ import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.entry.AssetDefinitionDecoder;
+import org.tallystick.codecs.entry.BasisRequestDecoder;
 import org.tallystick.codecs.entry.ClearedInstrumentDefinitionDecoder;
 import org.tallystick.codecs.entry.CommandHeaderDecoder;
 import org.tallystick.codecs.entry.DepositRequestDecoder;
 import org.tallystick.codecs.entry.FeeRatesRequestDecoder;
 import org.tallystick.codecs.entry.FinalPriceRequestDecoder;
 import org.tallystick.codecs.entry.FundingRequestDecoder;
+import org.tallystick.codecs.entry.FundingTermsRequestDecoder;
 import org.tallystick.codecs.entry.IndexRequestDecoder;
 import org.tallystick.codecs.entry.InsuranceRequestDecoder;
 import org.tallystick.codecs.entry.LiquidationBudgetRequestDecoder;
+import org.tallystick.codecs.entry.LiquidationFeeRequestDecoder;
 import org.tallystick.codecs.entry.MarginTermsRequestDecoder;
 import org.tallystick.codecs.entry.MarkRequestDecoder;
 import org.tallystick.codecs.entry.PayoutRequestDecoder;
@@ -367,6 +370,19 @@ final class ClearingCommands {
                         instrument.cleared(),
                         wrap(new PriceGuardRequestDecoder()).maxJump());
                 yield null;
+            }
+            case LiquidationFeeRequestDecoder.TEMPLATE_ID ->
+                clearing.setLiquidationFee(
+                        instrument.cleared(),
+                        wrap(new LiquidationFeeRequestDecoder()).liquidationFeePpm());
+            case FundingTermsRequestDecoder.TEMPLATE_ID -> {
+                FundingTermsRequestDecoder message = wrap(new FundingTermsRequestDecoder());
+                yield clearing.setFundingTerms(
+                        instrument.cleared(), message.fundingPeriodMs(), message.fundingIntervalMs());
+            }
+            case BasisRequestDecoder.TEMPLATE_ID -> {
+                BasisRequestDecoder message = wrap(new BasisRequestDecoder());
+                yield clearing.setBasis(instrument.cleared(), message.basisPpm(), message.maxBasisPpm());
             }
             case PriceConfirmationRequestDecoder.TEMPLATE_ID ->
                 cycles.confirm(

@@ -9,6 +9,7 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.entry.ListedAssetEncoder;
 import org.tallystick.codecs.entry.ListedBalanceEncoder;
 import org.tallystick.codecs.entry.ListedClearingDecoder;
@@ -20,6 +21,7 @@ import org.tallystick.engine.ledger.Balance;
 import org.tallystick.engine.ledger.ByAccount;
 import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.FeeRates;
+import org.tallystick.engine.ledger.Ledger;
 import org.tallystick.engine.ledger.Position;
 import org.tallystick.engine.ledger.PriceGuard;
 import org.tallystick.engine.request.NewOrder;
@@ -50,12 +52,14 @@ final class LedgerLists {
     private static final long ACCOUNTS = POOLS + MessageLimits.MAX_INSTRUMENTS;
 
     private final ReportEncoder reports;
+    private final Ledger ledger;
     private final Page page;
     private final ListedBalanceEncoder listedBalance = new ListedBalanceEncoder();
     private final ListedPositionEncoder listedPosition = new ListedPositionEncoder();
     private final ExactNumber number = new ExactNumber();
 
-    LedgerLists(ReportEncoder reports, Page page) {
+    LedgerLists(Ledger ledger, ReportEncoder reports, Page page) {
+        this.ledger = ledger;
         this.reports = reports;
         this.page = page;
     }
@@ -89,7 +93,12 @@ final class LedgerLists {
                     .budget(instrument.budget().amount)
                     .spentToday(instrument.budget().spentToday(nowNs))
                     .stale((short) (!prices.isExpired && guard.isStaleAt(nowNs) ? 1 : 0));
-            reports.state(ListedClearingDecoder.anchorPriceSinceVersion(), ListedClearingEncoder.BLOCK_LENGTH);
+            entry.limit(
+                    ledger.isFair()
+                            ? putSettlementTerms(entry, instrument)
+                            : reports.state(
+                                    ListedClearingDecoder.anchorPriceSinceVersion(),
+                                    ListedClearingEncoder.liquidationFeePpmEncodingOffset()));
         } else {
             entry.limit(reports.state(0, ListedClearingEncoder.anchorPriceEncodingOffset()));
         }
@@ -97,11 +106,27 @@ final class LedgerLists {
         return page.offer(entry);
     }
 
+    /** Returns where the block ends. */
+    private int putSettlementTerms(ListedClearingEncoder entry, ClearedInstrument of) {
+        SettlementTerms terms = of.settlementTerms();
+        entry.liquidationFeePpm(terms.liquidationFeePpm())
+                .fundingPeriodMs(terms.fundingPeriodMs())
+                .fundingIntervalMs(terms.fundingIntervalMs())
+                .basisPpm(terms.basisPpm())
+                .nextFundingTime(of.funding().nextNs())
+                .nextFundingRate(of.funding().nextRate());
+        return reports.state(ListedClearingDecoder.liquidationFeePpmSinceVersion(), ListedClearingEncoder.BLOCK_LENGTH);
+    }
+
     boolean listBalances(Asset asset) {
         if (page.showsAll() && page.place() <= ACCOUNTS && !listExchange(asset)) {
             return false;
         }
-        return listAccounts(asset.balances(), Balance::accountId, ACCOUNTS, balance -> list(balance, NO_ID));
+        return listAccounts(
+                asset.balances(),
+                Balance::accountId,
+                ACCOUNTS,
+                balance -> list(balance, NO_ID, ledger.debts().of(asset, balance.accountId())));
     }
 
     private boolean listExchange(Asset asset) {
@@ -122,7 +147,7 @@ final class LedgerLists {
             return true;
         }
         page.place(place);
-        return page.visit() && list(balance, instrumentId);
+        return page.visit() && list(balance, instrumentId, 0);
     }
 
     /** Only who sees all accounts walks the table. So nobody else learns from a cursor who has an entry in it. */
@@ -141,8 +166,10 @@ final class LedgerLists {
         }
     }
 
-    private boolean list(Balance balance, int instrumentId) {
-        if (balance.cash() + balance.hold() == 0 && balance.margin(number).signum() == 0) {
+    private boolean list(Balance balance, int instrumentId, long debt) {
+        if (debt == 0
+                && balance.cash() + balance.hold() == 0
+                && balance.margin(number).signum() == 0) {
             return true;
         }
         reports.wrap(listedBalance)
@@ -151,7 +178,13 @@ final class LedgerLists {
                 .instrumentId(instrumentId)
                 .ledgerAccount(balance.kind())
                 .balance(balance.cash() + balance.hold())
-                .hold(balance.hold());
+                .hold(balance.hold())
+                .debt(debt)
+                .limit(
+                        debt == 0
+                                ? reports.state(0, ListedBalanceEncoder.debtEncodingOffset())
+                                : reports.state(
+                                        ListedBalanceEncoder.debtSinceVersion(), ListedBalanceEncoder.BLOCK_LENGTH));
         put(listedBalance, ListedBalanceEncoder.marginEncodingOffset(), balance.margin(number));
         put(listedBalance, ListedBalanceEncoder.availableEncodingOffset(), balance.available(number));
         return page.offer(listedBalance);

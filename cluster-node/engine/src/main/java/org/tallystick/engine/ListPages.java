@@ -88,7 +88,7 @@ final class ListPages implements LedgerLists.Page {
         this.events = events;
         this.reports = events.reports();
         controls = new ControlLists(reports, this);
-        ledgerLists = new LedgerLists(reports, this);
+        ledgerLists = new LedgerLists(venue.exchange().clearing().ledger(), reports, this);
         shardLists = new ShardLists(reports, this);
     }
 

@@ -59,15 +59,20 @@ public final class TriggerBook {
         return (orders.flags(order) & ON_MARK) == 0 ? stops : markStops;
     }
 
-    private int stopSide(int order) {
+    /** Whether a rising price triggers a stop. */
+    public boolean awaitsRise(int order) {
         OrdType type = orders.ordType(order);
-        boolean awaitsRise = type == OrdType.DARK_ABOVE || type != OrdType.DARK_BELOW && orders.isBuy(order);
-        return awaitsRise ? LOWEST_FIRST : HIGHEST_FIRST;
+        return type == OrdType.DARK_ABOVE || type != OrdType.DARK_BELOW && orders.isBuy(order);
     }
 
-    /** Only the market orders of an auction queue by side. */
+    private int stopSide(int order) {
+        return awaitsRise(order) ? LOWEST_FIRST : HIGHEST_FIRST;
+    }
+
+    /** Only the market orders of an auction and the stops at a band queue by side. */
     private static long key(Standing standing, boolean buy) {
-        return standing.value() * 2L + (standing == Standing.IN_AUCTION && !buy ? 1 : 0);
+        return standing.value() * 2L
+                + ((standing == Standing.IN_AUCTION || standing == Standing.AT_BAND) && !buy ? 1 : 0);
     }
 
     /** Level of a queue, or {@link Levels#NONE} where it is empty. */
@@ -83,6 +88,12 @@ public final class TriggerBook {
     /** The elected order that runs next, or {@link Orders#NONE}. */
     public int firstElected() {
         int level = queue(Standing.ELECTED, true);
+        return level == Levels.NONE ? Orders.NONE : levels.head(level);
+    }
+
+    /** The stop of a side that has waited longest at a price band, or {@link Orders#NONE}. */
+    public int firstAtBand(boolean buy) {
+        int level = queues.orderCount() == 0 ? Levels.NONE : queue(Standing.AT_BAND, buy);
         return level == Levels.NONE ? Orders.NONE : levels.head(level);
     }
 

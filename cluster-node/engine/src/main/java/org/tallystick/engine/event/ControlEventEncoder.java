@@ -38,6 +38,7 @@ import org.tallystick.engine.request.Step;
 
 /** The part of {@link FrameEncoder} for the rules of {@code docs/reference/protection.md} and for mass quotes, with their reports. */
 abstract class ControlEventEncoder extends OrderEventEncoder {
+    private final ReferencePriceSetEncoder referencePriceSet = new ReferencePriceSetEncoder();
     private final MassQuoteReportEncoder quoteReport = new MassQuoteReportEncoder();
     private final MassCancelEndedEncoder massCancelEnded = new MassCancelEndedEncoder();
     private final MassCancelReportEncoder massCancelReport = new MassCancelReportEncoder();
@@ -156,9 +157,23 @@ abstract class ControlEventEncoder extends OrderEventEncoder {
 
     @Override
     public void referencePriceSet(Instrument instrument, long price) {
-        begin(Topic.INSTRUMENTS, new ReferencePriceSetEncoder())
-                .instrumentId(instrument.id())
-                .price(price);
+        if (instrument.protection().isAnchored()) {
+            beginAs(
+                            Topic.INSTRUMENTS,
+                            referencePriceSet,
+                            ReferencePriceSetEncoder.anchoredSinceVersion(),
+                            ReferencePriceSetEncoder.BLOCK_LENGTH)
+                    .anchored((short) 1);
+        } else {
+            beginAs(Topic.INSTRUMENTS, referencePriceSet, 0, ReferencePriceSetEncoder.anchoredEncodingOffset());
+        }
+        referencePriceSet.instrumentId(instrument.id()).price(price);
+    }
+
+    /** Begins an event with the fields that a version of the schema has. */
+    <E extends MessageEncoderFlyweight> E beginAs(Topic topic, E event, int version, int blockLength) {
+        event.wrap(buffer, writer.claim(topic, event.sbeTemplateId(), version, blockLength, 0));
+        return event;
     }
 
     @Override

@@ -12,12 +12,15 @@ import java.util.function.Consumer;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.entry.LiquidationReportEncoder;
 import org.tallystick.codecs.events.AssetDefinedEncoder;
 import org.tallystick.codecs.events.ClearingSetEncoder;
 import org.tallystick.codecs.events.ClosedOutEncoder;
+import org.tallystick.codecs.events.DebtChangedEncoder;
 import org.tallystick.codecs.events.DeleveragedEncoder;
 import org.tallystick.codecs.events.FeeRatesSetEncoder;
+import org.tallystick.codecs.events.FundingForecastEncoder;
 import org.tallystick.codecs.events.HaircutAppliedEncoder;
 import org.tallystick.codecs.events.IndexSetEncoder;
 import org.tallystick.codecs.events.LiquidationBudgetSetEncoder;
@@ -28,10 +31,12 @@ import org.tallystick.codecs.events.MarginTermsSetEncoder;
 import org.tallystick.codecs.events.MarkSetEncoder;
 import org.tallystick.codecs.events.MoneyHoldChangedEncoder;
 import org.tallystick.codecs.events.PositionChangedEncoder;
+import org.tallystick.codecs.events.PositionExpiredEncoder;
 import org.tallystick.codecs.events.PriceGuardSetEncoder;
 import org.tallystick.codecs.events.PriceHeldEncoder;
 import org.tallystick.codecs.events.ReferencesForgottenEncoder;
 import org.tallystick.codecs.events.RunSettledEncoder;
+import org.tallystick.codecs.events.SettlementTermsSetEncoder;
 import org.tallystick.codecs.events.ShardDifferenceChangedEncoder;
 import org.tallystick.codecs.events.ShardLinkedEncoder;
 import org.tallystick.codecs.events.ShardTransferEndedEncoder;
@@ -39,6 +44,7 @@ import org.tallystick.codecs.events.ShardTransferSentEncoder;
 import org.tallystick.codecs.events.ShardTransferTakenEncoder;
 import org.tallystick.codecs.events.ShardTransfersResetEncoder;
 import org.tallystick.codecs.events.TransferBookedEncoder;
+import org.tallystick.codecs.types.DebtCause;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.PositionCause;
@@ -51,11 +57,12 @@ import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.ledger.Asset;
 import org.tallystick.engine.ledger.Balances;
 import org.tallystick.engine.ledger.ClearedInstrument;
+import org.tallystick.engine.ledger.Funding;
 import org.tallystick.engine.ledger.ShardDifference;
 import org.tallystick.engine.ledger.ShardLink;
 import org.tallystick.engine.ledger.ShardTransfer;
 
-/** The part of {@link FrameEncoder} for the rules of {@code docs/reference/clearing.md}. Only a liquidation and deleveraging have a report. */
+/** The part of {@link FrameEncoder} for the rules of {@code docs/reference/clearing.md}. Only liquidation, deleveraging and expiry have a report. */
 abstract class LedgerEventEncoder extends ControlEventEncoder {
     private final PositionChangedEncoder positionChanged = new PositionChangedEncoder();
     private final MarkSetEncoder markSet = new MarkSetEncoder();
@@ -68,6 +75,9 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
     private final LiquidationEndedEncoder liquidationEnded = new LiquidationEndedEncoder();
     private final LiquidationReportEncoder liquidationReport = new LiquidationReportEncoder();
     private final MarginCalledEncoder marginCalled = new MarginCalledEncoder();
+    private final FundingForecastEncoder fundingForecast = new FundingForecastEncoder();
+    private final DebtChangedEncoder debtChanged = new DebtChangedEncoder();
+    private final PositionExpiredEncoder positionExpired = new PositionExpiredEncoder();
     private final ExactNumber quantity = new ExactNumber();
 
     LedgerEventEncoder(FrameSink sink, Orders orders, ReportEncoder reports, Consumer<RejectReason> rejects) {
@@ -234,14 +244,60 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
     }
 
     @Override
-    public void markSet(ClearedInstrument instrument, MarkKind kind, long rate, ExactNumber fundingPerLot) {
-        int body = begin(Topic.BOOKS, markSet)
-                .instrumentId(instrument.id())
+    public void markSet(ClearedInstrument instrument, MarkKind kind, Funding.Payment funding) {
+        if (funding.fraction == MarkSetEncoder.fundingFractionNullValue()) {
+            beginAs(Topic.BOOKS, markSet, 0, MarkSetEncoder.fundingFractionEncodingOffset());
+        } else {
+            beginAs(Topic.BOOKS, markSet, MarkSetEncoder.fundingFractionSinceVersion(), MarkSetEncoder.BLOCK_LENGTH)
+                    .fundingFraction(funding.fraction)
+                    .scheduledTime(funding.scheduledNs);
+        }
+        markSet.instrumentId(instrument.id())
                 .price(markOf(instrument))
                 .markKind(kind)
-                .rate(rate)
+                .rate(funding.rate);
+        funding.perLot.write(buffer, markSet.offset() + MarkSetEncoder.fundingPerLotEncodingOffset());
+    }
+
+    @Override
+    public void settlementTermsSet(ClearedInstrument instrument) {
+        SettlementTerms terms = instrument.settlementTerms();
+        begin(Topic.INSTRUMENTS, new SettlementTermsSetEncoder())
+                .instrumentId(instrument.id())
+                .liquidationFeePpm(terms.liquidationFeePpm())
+                .fundingPeriodMs(terms.fundingPeriodMs())
+                .fundingIntervalMs(terms.fundingIntervalMs())
+                .basisPpm(terms.basisPpm());
+    }
+
+    @Override
+    public void fundingForecast(ClearedInstrument instrument) {
+        begin(Topic.BOOKS, fundingForecast)
+                .instrumentId(instrument.id())
+                .nextFundingTime(instrument.funding().nextNs())
+                .nextFundingRate(instrument.funding().nextRate());
+    }
+
+    @Override
+    public void debtChanged(int assetId, int accountId, int instrumentId, long debt, DebtCause cause) {
+        begin(Topic.MONEY, debtChanged)
+                .assetId(assetId)
+                .accountId(accountId)
+                .instrumentId(instrumentId)
+                .debt(debt)
+                .debtCause(cause);
+    }
+
+    @Override
+    public void positionExpired(ClearedInstrument instrument, int position, Closing closing) {
+        int body = begin(Topic.MONEY, positionExpired)
+                .instrumentId(instrument.id())
+                .accountId(instrument.table().accountId(position))
+                .price(instrument.price(closing.ticks))
+                .sessionId(closing.sessionId)
                 .offset();
-        fundingPerLot.write(buffer, body + MarkSetEncoder.fundingPerLotEncodingOffset());
+        quantityOf(instrument, closing.lots).write(buffer, body + PositionExpiredEncoder.positionEncodingOffset());
+        report(instrument, position, closing, PositionCause.EXPIRY);
     }
 
     @Override

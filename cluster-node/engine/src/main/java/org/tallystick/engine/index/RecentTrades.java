@@ -1,5 +1,6 @@
 package org.tallystick.engine.index;
 
+import java.util.BitSet;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -29,6 +30,9 @@ public final class RecentTrades {
 
     /** Account of the buy, account of the sell, and instrument. */
     private static final int IDS = 7;
+
+    /** In {@link #IDS}: {@link RecentTrade#isDefaulted}. */
+    private static final long DEFAULTED = Long.MIN_VALUE;
 
     private static final int ID_BITS = 21;
     private static final int ID_MASK = (1 << ID_BITS) - 1;
@@ -198,6 +202,25 @@ public final class RecentTrades {
         table.set(row, QUANTITY, -table.get(row, QUANTITY));
     }
 
+    /** These accounts have left a loss unpaid in an instrument. */
+    public void markDefaulted(int instrumentId, BitSet accounts) {
+        for (long number = firstId(); number <= lastId; number++) {
+            long ids = table.get(rowOf(number), IDS);
+            if (idAt(ids, 2) == instrumentId && (accounts.get(idAt(ids, 0)) || accounts.get(idAt(ids, 1)))) {
+                markDefaulted(number);
+            }
+        }
+    }
+
+    /** Marks a trade by its number in the ring. */
+    public void markDefaulted(long number) {
+        table.set(rowOf(number), IDS, table.get(rowOf(number), IDS) | DEFAULTED);
+    }
+
+    private static int idAt(long ids, int place) {
+        return (int) (ids >>> place * ID_BITS) & ID_MASK;
+    }
+
     /** Fills in the trades one by one, oldest first, and returns false after the last. It reads the rows that it is given. */
     public Predicate<RecentTrade> cursor(Function<SideTable, Rows> copier) {
         Rows copied = copier.apply(table);
@@ -221,13 +244,14 @@ public final class RecentTrades {
         into.price = from.get(row, PRICE);
         into.quantity = Math.abs(from.get(row, QUANTITY));
         into.isBusted = from.get(row, QUANTITY) < 0;
-        into.instrumentId = (int) (ids >>> 2 * ID_BITS);
+        into.instrumentId = idAt(ids, 2);
+        into.isDefaulted = (ids & DEFAULTED) != 0;
         for (int side = 0; side < 2; side++) {
             into.fees[side] = feesFrom.get(row, side);
             into.orderIds[side] = from.get(row, ORDER_ID + side);
             into.clOrdIds[side] = from.get(row, CL_ORD_ID + side);
             into.sessionIds[side] = (int) (from.get(row, SESSIONS) >>> side * Integer.SIZE);
-            into.accountIds[side] = (int) (ids >>> side * ID_BITS) & ID_MASK;
+            into.accountIds[side] = idAt(ids, side);
         }
     }
 }

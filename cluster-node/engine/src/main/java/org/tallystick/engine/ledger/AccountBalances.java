@@ -6,6 +6,7 @@ import static org.tallystick.engine.ledger.Balances.STRESSES;
 import static org.tallystick.engine.ledger.ExactTable.NONE;
 
 import java.util.Arrays;
+import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntArrayList;
@@ -22,6 +23,7 @@ final class AccountBalances {
 
     private final Quotas quotas;
     private final IntUnaryOperator participants;
+    private final IntConsumer onDebtor;
     private final IntArrayList noted = new IntArrayList();
     /** By asset id; looked up, and never walked through. */
     private final Int2ObjectHashMap<Asset> assets = new Int2ObjectHashMap<>();
@@ -32,7 +34,9 @@ final class AccountBalances {
     private boolean keepsCover;
     private boolean hasNoted;
 
-    AccountBalances(Quotas quotas, IntUnaryOperator participants) {
+    /** {@code onDebtor} receives each indebted balance that changes. */
+    AccountBalances(Quotas quotas, IntUnaryOperator participants, IntConsumer onDebtor) {
+        this.onDebtor = onDebtor;
         this.quotas = quotas;
         this.participants = participants;
     }
@@ -100,11 +104,24 @@ final class AccountBalances {
         changed(balance);
     }
 
-    /** To be called whenever its cash has fallen, its stress has risen, or its hold has changed. */
+    /** To be called whenever its cash has fallen, or its margin or hold has changed. */
     void changed(int balance) {
-        if (table.cash(balance) <= table.saturated(balance, STRESSES) || table.is(balance, AWAITED)) {
+        if (table.cash(balance) <= table.saturated(balance, STRESSES)
+                || table.is(balance, AWAITED | Balances.INDEBTED)) {
             note(balance);
+            credited(balance);
         }
+    }
+
+    /** To be called whenever its cash has risen. */
+    void credited(int balance) {
+        if (table.is(balance, Balances.INDEBTED)) {
+            onDebtor.accept(balance);
+        }
+    }
+
+    Asset assetOf(int balance) {
+        return assets.get(table.assetId(balance));
     }
 
     private void note(int balance) {
@@ -159,7 +176,7 @@ final class AccountBalances {
             next = table.next(each);
             table.flag(each, AWAITED, false);
             if (table.isEmpty(each)) {
-                assets.get(table.assetId(each)).balances().remove(accountId);
+                assetOf(each).balances().remove(accountId);
                 changeCount(accountId, -1);
                 table.remove(each);
             } else {

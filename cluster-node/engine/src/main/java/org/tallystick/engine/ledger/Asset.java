@@ -3,11 +3,16 @@ package org.tallystick.engine.ledger;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.engine.request.EngineClock;
 
 /** An asset, with the balances of the accounts and of the exchange. Each derivative has its own insurance fund. */
 public final class Asset {
     final Balance outside;
     final Balance settlement;
+    final DoubtfulPrices doubtfulPrices;
+
+    /** Rows of {@link Debts}, by account id. */
+    final RowIndex debts = new RowIndex();
 
     /** The same as {@link #pools}, for a walk that allocates nothing. */
     Balance[] poolList = {};
@@ -23,7 +28,8 @@ public final class Asset {
     private final ByAccount<Balance> balances;
     private final NavigableMap<Integer, Balance> pools = new TreeMap<>();
 
-    Asset(int id, String symbol, int decimals, Balances table) {
+    Asset(int id, String symbol, int decimals, Balances table, EngineClock clock) {
+        doubtfulPrices = new DoubtfulPrices(clock);
         this.id = id;
         this.symbol = symbol;
         this.decimals = decimals;

@@ -32,6 +32,9 @@ public final class Balances extends ExactTable {
     /** Flag: empty balances of its account wait for the end of its hold. */
     static final long AWAITED = NOTED << 1;
 
+    /** Flag: it has a row in {@link Debts}. */
+    static final long INDEBTED = AWAITED << 1;
+
     private static final long ONE_USER = 1L << Integer.SIZE;
 
     private final ExactNumber scratch = new ExactNumber();
@@ -126,7 +129,7 @@ public final class Balances extends ExactTable {
         cells[balance + STATE] += change * ONE_USER;
     }
 
-    private boolean hasUsers(int balance) {
+    boolean hasUsers(int balance) {
         return cells[balance + STATE] >= ONE_USER;
     }
 

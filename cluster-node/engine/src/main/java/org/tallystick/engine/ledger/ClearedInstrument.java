@@ -13,18 +13,20 @@ import static org.tallystick.engine.ledger.Positions.SETTLED_VALUE;
 import static org.tallystick.engine.ledger.Positions.STRESS;
 import static org.tallystick.engine.ledger.Positions.UNSETTLED_LOSS;
 
+import java.util.function.IntToLongFunction;
 import java.util.function.LongUnaryOperator;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.codecs.types.Scope;
 import org.tallystick.engine.book.Divisor;
 import org.tallystick.engine.book.Orders;
-import org.tallystick.engine.index.DueHeap;
 import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.NewOrder;
@@ -47,12 +49,7 @@ public final class ClearedInstrument {
         public long index;
         public long lastTrade;
         public long lastCycleNs;
-        public long fundingSinceNs;
-        public long premiumNs;
         public boolean isExpired;
-        public final ExactNumber premium = new ExactNumber();
-        /** The part of the premium that traders can move. */
-        public final ExactNumber bookPremium = new ExactNumber();
     }
 
     /** By participant id. */
@@ -78,12 +75,15 @@ public final class ClearedInstrument {
     private final Prices prices = new Prices();
     private final ExactNumber scratch = new ExactNumber();
     private final ExactNumber other = new ExactNumber();
-    private final DueHeap timedMarks;
+    private final CycleSchedule schedule;
+    private final Funding funding;
     private final EngineClock clock;
     private final AccountBalances balances;
     private final PriceGuard guard;
     private final LiquidationBudget budget = new LiquidationBudget();
     private Contract contract;
+    private SettlementTerms settlementTerms = SettlementTerms.NONE;
+    private IntToLongFunction bestPrices;
     private Divisor tick;
     private Divisor lot;
     private long step;
@@ -96,7 +96,7 @@ public final class ClearedInstrument {
             Contract contract,
             Asset quote,
             Asset base,
-            DueHeap timedMarks,
+            CycleSchedule schedule,
             EngineClock clock,
             AccountBalances balances,
             Positions positions) {
@@ -104,7 +104,8 @@ public final class ClearedInstrument {
         this.contract = contract;
         this.quote = quote;
         this.base = base;
-        this.timedMarks = timedMarks;
+        this.schedule = schedule;
+        funding = new Funding(this, schedule, clock);
         this.clock = clock;
         this.balances = balances;
         this.positions = positions;
@@ -194,6 +195,49 @@ public final class ClearedInstrument {
         return budget;
     }
 
+    public Funding funding() {
+        return funding;
+    }
+
+    public SettlementTerms settlementTerms() {
+        return settlementTerms;
+    }
+
+    /** The terms have passed the {@link ContractRules}. A payment that is due stays so, unless the interval changes. */
+    public void settlementTerms(SettlementTerms terms) {
+        boolean isNewInterval = terms.fundingIntervalMs() != settlementTerms.fundingIntervalMs();
+        settlementTerms = terms;
+        schedule.changed(funding);
+        if (isNewInterval) {
+            funding.scheduleNext();
+        }
+    }
+
+    /** The same from a snapshot, which also has the schedule. */
+    public void restoreTerms(SettlementTerms terms) {
+        settlementTerms = terms;
+    }
+
+    /** The function returns the best price of a side of its book, or {@link Orders#NO_PRICE}. */
+    public void quotedBy(IntToLongFunction bestPriceOfSide) {
+        bestPrices = bestPriceOfSide;
+    }
+
+    /** In ticks. Side 0 is the bid. */
+    long bestQuote(int side) {
+        long price = bestPrices.applyAsLong(side);
+        return price == Orders.NO_PRICE ? NO_TICKS : ticks(price);
+    }
+
+    /** 1 if an account is long, -1 if it is short, else 0. */
+    public int direction(int accountId) {
+        return positions.direction(byAccount.row(accountId));
+    }
+
+    boolean isTrading() {
+        return isTrading;
+    }
+
     void keepCover() {
         keepsCover = isDerivative;
     }
@@ -238,11 +282,12 @@ public final class ClearedInstrument {
     public void replaceTerms(MarginTerms terms) {
         contract = new Contract(terms.applyTo(contract.terms()), contract.units());
         guard.maxAgeMs = terms.maxPriceAgeMs();
+        quote.doubtfulPrices.changed(guard);
     }
 
     /** Converts its ticks and lots. Where they change, its orders must be converted too, and a settlement cycle must follow. */
     public void amend(InstrumentDefinition next, Contract amended) {
-        accruePremium();
+        funding.accrue();
         Contract.Units old = contract.units();
         LongUnaryOperator convert =
                 ticks -> ticks == NO_TICKS ? ticks : next.nearestPrice(ticks * old.tickSize()) / next.tickSize();
@@ -251,8 +296,7 @@ public final class ClearedInstrument {
         prices.lastTrade = convert.applyAsLong(prices.lastTrade);
         guard.anchor = convert.applyAsLong(guard.anchor);
         guard.held = convert.applyAsLong(guard.held);
-        prices.premium.multiply(old.tickSize()).divide(next.tickSize());
-        prices.bookPremium.multiply(old.tickSize()).divide(next.tickSize());
+        funding.convert(old.tickSize(), next.tickSize());
         for (int each = byAccount.nextId(Contract.HOUSE); each != 0; each = byAccount.nextId(each)) {
             positions.convert(byAccount.row(each), old.lotSize(), next.lotSize(), scratch);
         }
@@ -274,6 +318,18 @@ public final class ClearedInstrument {
                 .get(position, LOTS, scratch)
                 .multiply(isBuy ? -lotSize : lotSize)
                 .add(-traded)
+                .atLeastZero()
+                .saturated();
+    }
+
+    /** The same for an untriggered order: the position that the account has once its counted orders of the other side fill. */
+    public long protectable(int accountId, boolean isBuy) {
+        int position = byAccount.row(accountId);
+        return positions
+                .get(position, LOTS, scratch)
+                .multiply(isBuy ? -1 : 1)
+                .add(positions.operand(position, Positions.counted(isBuy ? 1 : 0)))
+                .multiply(contract.units().lotSize())
                 .atLeastZero()
                 .saturated();
     }
@@ -416,7 +472,7 @@ public final class ClearedInstrument {
 
     /** Its phase has changed. */
     public void onPhase(boolean isContinuous) {
-        accruePremium();
+        funding.accrue();
         restorePhase(isContinuous);
     }
 
@@ -429,87 +485,54 @@ public final class ClearedInstrument {
     /** Schedules its next timed mark price, if it can have one. */
     public void scheduleMark() {
         int intervalMs = contract.terms().markIntervalMs();
-        timedMarks.remove(id);
-        if (intervalMs != ClearingTerms.ABSENT
-                && isTrading
-                && hasMark()
-                && prices.lastCycleNs + intervalMs * MILLISECOND_NS >= 0) {
-            timedMarks.add(id, prices.lastCycleNs + intervalMs * MILLISECOND_NS, id);
-        }
-        clock.firstMarkNs = timedMarks.firstTimeNs();
+        boolean isTimed = intervalMs != ClearingTerms.ABSENT && isTrading && hasMark();
+        schedule.set(schedule.marks, id, isTimed ? prices.lastCycleNs + intervalMs * MILLISECOND_NS : NewOrder.ABSENT);
     }
 
-    /** Begins a settlement cycle at this mark price. */
-    void mark(long ticks) {
-        accruePremium();
+    /** Begins a settlement cycle at this mark price. Scheduled funding does not postpone the next timed mark price. */
+    void mark(long ticks, boolean isScheduledFunding) {
+        funding.accrue();
         prices.mark = ticks;
         findStep();
-        prices.lastCycleNs = clock.nowNs;
+        prices.lastCycleNs = isScheduledFunding ? prices.lastCycleNs : clock.nowNs;
         scheduleMark();
     }
 
     /** An index price or an explicit mark price was accepted. */
     public void anchor(long ticks) {
-        accruePremium();
+        funding.accrue();
         if (keepsCover) {
             guard.accept(ticks);
+            quote.doubtfulPrices.changed(guard);
         }
+    }
+
+    /** The price guard has rejected a price that may be true. */
+    public void holdPrice(OutsidePrice kind, long ticks) {
+        guard.hold(kind, ticks);
+        quote.doubtfulPrices.changed(guard);
+    }
+
+    public long withBasis(long indexTicks) {
+        return contract.anchor(indexTicks, settlementTerms.basisPpm());
     }
 
     public void index(long ticks) {
-        anchor(ticks);
-        if (prices.index == NO_TICKS) {
-            prices.fundingSinceNs = clock.nowNs;
-            prices.premiumNs = clock.nowNs;
-        }
+        boolean isFirst = prices.index == NO_TICKS;
+        anchor(withBasis(ticks));
         prices.index = ticks;
-    }
-
-    /** Ends a period of funding. Sets a number to what a lot owes at a rate, or by the premium if the rate is absent. */
-    void endFundingPeriod(long rate, ExactNumber perLot) {
-        accruePremium();
-        if (rate != NewOrder.ABSENT) {
-            contract.value(perLot.set(rate), prices.mark).divide(Contract.MILLION * 1_000L);
-        } else if (clock.nowNs > prices.fundingSinceNs) {
-            long periodNs = clock.nowNs - prices.fundingSinceNs;
-            // A mark price that was pushed within a wider band could otherwise cost more than a covered account can
-            // pay.
-            scratch.set(Math.max(0, step - contract.band(guard.anchor))).multiply(periodNs);
-            perLot.set(prices.bookPremium).atMost(scratch).atLeast(scratch.negate());
-            contract.value(perLot.add(prices.premium).subtract(prices.bookPremium), 1)
-                    .divide(periodNs);
-        } else {
-            perLot.set(0);
+        if (isFirst) {
+            funding.begin();
         }
-        prices.premium.set(0);
-        prices.bookPremium.set(0);
-        prices.fundingSinceNs = clock.nowNs;
     }
 
-    /** Engine time has fallen from a later time. The funding period keeps its average premium, and loses the time that never passed. */
+    /** Engine time has fallen from a later time. */
     public void setTimeBack(long fromNs) {
-        long nowNs = clock.nowNs;
-        if (prices.premiumNs > nowNs) {
-            long countedNs = Math.max(1, prices.premiumNs - prices.fundingSinceNs);
-            long passedNs = Math.max(0, nowNs - prices.fundingSinceNs);
-            prices.premium.multiply(passedNs).divide(countedNs);
-            prices.bookPremium.multiply(passedNs).divide(countedNs);
-            prices.premiumNs = nowNs;
-        }
-        prices.fundingSinceNs = Math.min(prices.fundingSinceNs, nowNs);
-        prices.lastCycleNs = Math.min(prices.lastCycleNs, nowNs);
+        funding.setTimeBack();
+        prices.lastCycleNs = Math.min(prices.lastCycleNs, clock.nowNs);
         guard.setTimeBack(fromNs);
-        budget.setTimeBack(nowNs);
+        quote.doubtfulPrices.changed(guard);
+        budget.setTimeBack(clock.nowNs);
         scheduleMark();
-    }
-
-    private void accruePremium() {
-        if (prices.index != NO_TICKS) {
-            long timeNs = isTrading && isPerpetual() ? clock.nowNs - prices.premiumNs : 0;
-            prices.premium.add(scratch.set(prices.mark - prices.index).multiply(timeNs));
-            prices.bookPremium.add(scratch.set(guard.hasAnchor() ? prices.mark - guard.anchor : 0)
-                    .multiply(timeNs));
-            prices.premiumNs = clock.nowNs;
-        }
     }
 }

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.request.Amendment;
 import org.tallystick.engine.request.InstrumentDefinition;
@@ -23,6 +24,7 @@ public final class ContractRules {
     private static final String TIERS = "tiers";
     private static final String HOUSE_RANGE = "houseRangePpm";
     private static final String MAX_POSITIONS = "maxPositions";
+    private static final Problem WRONG_KIND = new Problem(RejectReason.UNSUPPORTED, "instrumentId");
 
     private ContractRules() {}
 
@@ -153,6 +155,42 @@ public final class ContractRules {
             problem = checkTier(tiers.get(i), i == 0 ? null : tiers.get(i - 1));
         }
         return problem;
+    }
+
+    /** The default, for an absent fee, always passes: no account pays more than its charge. */
+    public static Problem checkLiquidationFee(ClearedInstrument instrument, int feePpm) {
+        int most = instrument.contract().rangePpm();
+        return feePpm == ABSENT || feePpm >= 0 && feePpm <= most
+                ? null
+                : new Problem(RejectReason.BAD_VALUE, "liquidationFeePpm", feePpm < 0 ? 0 : most);
+    }
+
+    /** Either may be absent. */
+    public static Problem checkFunding(ClearedInstrument instrument, int periodMs, int intervalMs) {
+        int least = SettlementTerms.MIN_FUNDING_MS;
+        if (!instrument.isPerpetual()) {
+            return WRONG_KIND;
+        }
+        if (periodMs != ABSENT && periodMs < least) {
+            return new Problem(RejectReason.BAD_VALUE, "fundingPeriodMs", least);
+        }
+        return intervalMs == ABSENT || intervalMs == 0 || intervalMs >= least
+                ? null
+                : new Problem(RejectReason.BAD_VALUE, "fundingIntervalMs", least);
+    }
+
+    /** The maximum may be absent. */
+    public static Problem checkBasis(ClearedInstrument instrument, int basisPpm, int maxPpm) {
+        int most = maxPpm == ABSENT ? SettlementTerms.DEFAULT_MAX_BASIS_PPM : maxPpm;
+        if (instrument.isPerpetual()) {
+            return WRONG_KIND;
+        }
+        if (most < 0 || most > SettlementTerms.MAX_BASIS_PPM) {
+            return new Problem(RejectReason.BAD_VALUE, "maxBasisPpm", most < 0 ? 0 : SettlementTerms.MAX_BASIS_PPM);
+        }
+        return basisPpm >= -most && basisPpm <= most
+                ? null
+                : new Problem(RejectReason.BAD_VALUE, "basisPpm", basisPpm < 0 ? -most : most);
     }
 
     private static Problem checkTier(ClearingTerms.Tier tier, ClearingTerms.Tier before) {

@@ -34,7 +34,10 @@ public final class CountedOrders {
     }
 
     public static boolean counts(Standing standing) {
-        return standing != Standing.SLEEPING && standing != Standing.ELECTED && standing != Standing.HELD;
+        return standing != Standing.SLEEPING
+                && standing != Standing.ELECTED
+                && standing != Standing.HELD
+                && standing != Standing.AT_BAND;
     }
 
     /** The lots that an order counts with; 0 also for {@link Orders#NONE}. */

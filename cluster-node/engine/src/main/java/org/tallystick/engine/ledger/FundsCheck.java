@@ -62,6 +62,9 @@ public final class FundsCheck {
     /** Whether a counted order of its side, itself included, is not reduce-only. */
     private boolean canSideOpen;
 
+    /** Whether a stale price locks its account's available balance. */
+    private boolean isLocked;
+
     /** What would be available, but for its hold or its order loss. */
     private final ExactNumber slack = new ExactNumber();
 
@@ -98,7 +101,7 @@ public final class FundsCheck {
             return needsPosition && !cutToPosition(order, instrument) ? NOT_REDUCING : null;
         }
         if (lacksLimit && (order.ordType == OrdType.PEGGED || order.standing != Standing.ACTIVE)) {
-            return NO_LIMIT;
+            return checkWithoutLimit(order, instrument);
         }
         if (instrument.keepsCover() && onlyLowersRisk(order, instrument)) {
             return null;
@@ -117,9 +120,27 @@ public final class FundsCheck {
         return refusal;
     }
 
+    /** A market order that may wait for an uncross is checked at the auction price, before each fill. */
+    private Refusal checkWithoutLimit(OrderCandidate order, ClearedInstrument instrument) {
+        if (order.ordType == OrdType.PEGGED || isOpening(order) || !ledger.keepsStops()) {
+            return NO_LIMIT;
+        }
+        return cutToPosition(order, instrument) ? null : NOT_REDUCING;
+    }
+
+    /** That check. The order has never counted, so this opens the balance that a spot fill pays into. */
+    public Refusal checkAuctionFill(OrderCandidate order, ClearedInstrument instrument) {
+        Refusal refusal = check(order, instrument, order.limit);
+        if (refusal == null && !instrument.isDerivative()) {
+            ledger.open(instrument.base(), order.accountId);
+        }
+        return refusal;
+    }
+
     private boolean beginsToCount(OrderCandidate order) {
         return CountedOrders.counts(order.standing)
                 && (order.way.isRequest()
+                        || order.order == Orders.NONE
                         || !CountedOrders.counts(orders.terms().standing(order.order)));
     }
 
@@ -136,13 +157,22 @@ public final class FundsCheck {
     }
 
     /** False where a reduce-only order has no position, or a replace asks for more than that. */
-    private static boolean cutToPosition(OrderCandidate order, ClearedInstrument instrument) {
-        long most = isOpening(order) ? order.quantity : instrument.reducible(order.accountId, order.side == 0, 0);
+    private boolean cutToPosition(OrderCandidate order, ClearedInstrument instrument) {
+        long most = isOpening(order) ? order.quantity : mostToReduce(order, instrument);
         if (most == 0 || most < order.quantity && order.way == OrderCandidate.Way.REPLACED) {
             return false;
         }
         order.quantity = Math.min(order.quantity, most);
         return true;
+    }
+
+    /** An untriggered order may precede its position. */
+    private long mostToReduce(OrderCandidate order, ClearedInstrument instrument) {
+        long position = instrument.reducible(order.accountId, order.side == 0, 0);
+        if (order.standing != Standing.SLEEPING || !ledger.keepsStops()) {
+            return position;
+        }
+        return position == 0 ? order.quantity : instrument.protectable(order.accountId, order.side == 0);
     }
 
     /** The checks of a derivative's order that need no price. From here on, its lots are among the earlier ones. */
@@ -156,7 +186,8 @@ public final class FundsCheck {
         earlier[order.side].add(more);
         findSide(position, order.side).add(earlier[order.side]);
         canSideOpen |= isOpening(order) || firstLots > 0 && isFirstOpening && isFirstBuy == isBuy;
-        if (instrument.guard().isStale() && !fitsInto(position, isBuy)) {
+        isLocked = ledger.isLocked(instrument.quote(), order.accountId);
+        if ((isLocked || instrument.guard().isStale()) && !fitsInto(position, isBuy)) {
             return STALE;
         }
         return more > 0
@@ -214,7 +245,10 @@ public final class FundsCheck {
         instrument.contract().hold(need.set(instrument.lots(order.quantity)), order.side == 0, ticks);
         slack.set(available).subtract(earlier[order.side]).add(holds.of(order.order));
         earlier[order.side].add(need);
-        return isAffordable(order, instrument) ? null : refuse(order, asset);
+        if (!isAffordable(order, instrument)) {
+            return refuse(order, asset);
+        }
+        return need.isAbove(holds.of(order.order)) && ledger.isLocked(asset, order.accountId) ? STALE : null;
     }
 
     private boolean isAffordable(OrderCandidate order, ClearedInstrument instrument) {
@@ -270,11 +304,33 @@ public final class FundsCheck {
         }
         // Margin is never below stress, so only an order that lacks margin can lack cover.
         long distance = isBuy ? ticks - instrument.prices().mark : instrument.prices().mark - ticks;
-        return isAffordable(order, instrument)
-                        || reduces(instrument, position, isBuy, ticks)
-                                && distance <= coveredDistance(order, instrument, position)
-                ? null
-                : refuse(order, instrument.quote());
+        boolean isFunded = isAffordable(order, instrument)
+                || reduces(instrument, position, isBuy, ticks)
+                        && distance <= coveredDistance(order, instrument, position);
+        if (!isFunded) {
+            return refuse(order, instrument.quote());
+        }
+        return distance > lockedDistance(instrument, position) ? STALE : null;
+    }
+
+    /**
+     * How many ticks through the mark price a locked account may close. Each lot may spend its share of the cash, by maintenance
+     * margin. Otherwise one lot at an absurd price would hand the collateral of all others to an accomplice.
+     */
+    private long lockedDistance(ClearedInstrument instrument, int position) {
+        if (!isLocked) {
+            return Long.MAX_VALUE;
+        }
+        int balance = positions.balance(position);
+        return scratch.set(balances.cash(balance))
+                .subtract(balances.operand(balance, Balances.UNSETTLED_LOSSES))
+                .atLeastZero()
+                .multiply(positions.operand(position, Positions.MAINTENANCE))
+                .divide(balances.operand(balance, Balances.MAINTENANCES))
+                .divide(instrument
+                        .contract()
+                        .value(positions.get(position, LOTS, other).abs(), 1))
+                .saturated();
     }
 
     /** How many ticks through the mark price an order's limit may be, so that its account stays covered. It may be negative. */
@@ -355,7 +411,7 @@ public final class FundsCheck {
                             reducingDistance(contract, position, mark, isBuy),
                             coveredDistance(order, instrument, position)));
         }
-        return instrument.worsen(mark, isBuy, distance);
+        return instrument.worsen(mark, isBuy, Math.min(distance, lockedDistance(instrument, position)));
     }
 
     /**

@@ -34,7 +34,8 @@ public final class Ledger {
     private final NavigableMap<Integer, Asset> assets = new TreeMap<>();
     private final Set<String> symbols = new TreeSet<>();
     private final NavigableMap<Integer, ClearedInstrument> instruments = new TreeMap<>();
-    private final DueHeap timedMarks = new DueHeap(new DueHeap.Places());
+    private final CycleSchedule schedule;
+    private final Debts debts;
     private final TrialBalance trialBalance;
     private final Quotas quotas;
     private final IntUnaryOperator participants;
@@ -44,6 +45,10 @@ public final class Ledger {
     private final Holdings holdings;
     private int[] positionsOfParticipant = {};
     private boolean keepsCover;
+    private boolean isFair;
+    private boolean keepsStops;
+    private boolean hasChangedDebtors;
+    private boolean hasChangedFunding;
     private int positionCount;
 
     /** {@code participants} maps an account to its owner. */
@@ -52,7 +57,9 @@ public final class Ledger {
         this.clock = clock;
         this.quotas = quotas;
         this.participants = participants;
-        ofAccounts = new AccountBalances(quotas, participants);
+        ofAccounts = new AccountBalances(quotas, participants, this::onDebtor);
+        schedule = new CycleSchedule(clock, this::onFunding);
+        debts = new Debts(this, ofAccounts, events);
         balances = ofAccounts.table;
         positions = new Positions(balances);
         holdings = positions.holdings;
@@ -61,6 +68,8 @@ public final class Ledger {
 
     /** Where this brings cover, the stresses are wrong until each derivative is {@linkplain Settlement#recount recounted}. */
     public void follow(Rules rules) {
+        isFair = rules.has(Rules.Feature.FAIR_CLEARING);
+        keepsStops = rules.has(Rules.Feature.LASTING_STOPS);
         if (!keepsCover && rules.has(Rules.Feature.SOLVENCY)) {
             keepsCover = true;
             ofAccounts.keepCover();
@@ -73,8 +82,53 @@ public final class Ledger {
         return keepsCover;
     }
 
-    /** Ends the balances that have become empty, and throws if the transaction has left an account uncovered. */
+    /** Whether they have {@link Rules.Feature#FAIR_CLEARING}. */
+    public boolean isFair() {
+        return isFair;
+    }
+
+    /** Whether they have {@link Rules.Feature#LASTING_STOPS}. */
+    public boolean keepsStops() {
+        return keepsStops;
+    }
+
+    private void onDebtor(int balance) {
+        debts.changed(balance);
+        hasChangedDebtors = true;
+    }
+
+    private void onFunding() {
+        hasChangedFunding = true;
+    }
+
+    public Debts debts() {
+        return debts;
+    }
+
+    /** Takes debts from what has become available, before their accounts can spend it. */
+    public void collectDebts() {
+        if (hasChangedDebtors) {
+            debts.collect();
+            hasChangedDebtors = false;
+        }
+    }
+
+    /** Whether a stale price locks an account's available balance in an asset. */
+    boolean isLocked(Asset asset, int accountId) {
+        return isFair && asset.doubtfulPrices.affect(accountId);
+    }
+
+    boolean isLocked(int balance) {
+        return balances.hasUsers(balance) && isLocked(ofAccounts.assetOf(balance), balances.accountId(balance));
+    }
+
+    /** Collects debts, publishes funding forecasts and ends empty balances. It throws if an account is left uncovered. */
     public void endTransaction() {
+        collectDebts();
+        if (hasChangedFunding) {
+            schedule.publishForecasts(events);
+            hasChangedFunding = false;
+        }
         ofAccounts.endTransaction();
     }
 
@@ -103,7 +157,12 @@ public final class Ledger {
 
     /** The ids of the derivatives, by the time of their next timed mark price. */
     public DueHeap timedMarks() {
-        return timedMarks;
+        return schedule.marks;
+    }
+
+    /** The same by the time of their next scheduled funding. */
+    public DueHeap scheduledFundings() {
+        return schedule.fundings;
     }
 
     public TrialBalance trialBalance() {
@@ -124,7 +183,7 @@ public final class Ledger {
 
     /** Its id and symbol are free. */
     public Asset addAsset(int id, String symbol, int decimals) {
-        Asset asset = new Asset(id, symbol, decimals, balances);
+        Asset asset = new Asset(id, symbol, decimals, balances, clock);
         assets.put(id, asset);
         symbols.add(symbol);
         trialBalance.add(asset);
@@ -138,13 +197,14 @@ public final class Ledger {
         Asset base = assets.get(terms.baseAssetId());
         Contract contract = new Contract(terms, ContractRules.units(definition, quote, base));
         ClearedInstrument instrument =
-                new ClearedInstrument(definition.id(), contract, quote, base, timedMarks, clock, ofAccounts, positions);
+                new ClearedInstrument(definition.id(), contract, quote, base, schedule, clock, ofAccounts, positions);
         if (keepsCover) {
             instrument.keepCover();
         }
         instruments.put(definition.id(), instrument);
         if (terms.isDerivative()) {
             quote.addPool(definition.id(), instrument.pool());
+            quote.doubtfulPrices.add(instrument);
         }
         return instrument;
     }
@@ -162,6 +222,7 @@ public final class Ledger {
     public void remove(ClearedInstrument instrument) {
         mergePool(instrument);
         instrument.quote().removePool(instrument.id());
+        instrument.quote().doubtfulPrices.remove(instrument);
         balances.remove(instrument.pool().row);
         positions.remove(instrument.house().row);
         instruments.remove(instrument.id());
@@ -193,7 +254,10 @@ public final class Ledger {
         if (ofAccounts.firstOf(accountId) != NONE) {
             ofAccounts.endEmpty(accountId);
         }
-        assets.values().forEach(asset -> asset.balances().retire(accountId));
+        for (Asset each : assets.values()) {
+            each.balances().retire(accountId);
+            each.debts.retire(accountId);
+        }
         for (ClearedInstrument each : instruments.values()) {
             each.positions().retire(accountId);
             each.holdings.retire(participants.applyAsInt(accountId));
@@ -319,6 +383,7 @@ public final class Ledger {
         if (amount != 0 && from != to) {
             balances.move(from, to, amount);
             ofAccounts.changed(from);
+            ofAccounts.credited(to);
             trialBalance.onTransfer(from, to, amount);
             events.transferBooked(balances, from, to, amount, kind, cause);
         }

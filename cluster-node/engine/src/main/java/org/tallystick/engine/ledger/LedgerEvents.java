@@ -1,6 +1,7 @@
 package org.tallystick.engine.ledger;
 
 import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.types.DebtCause;
 import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.ShardTransferStatus;
@@ -90,8 +91,17 @@ public interface LedgerEvents {
             PositionCause cause,
             long tradeId) {}
 
-    /** The rate may be absent. */
-    default void markSet(ClearedInstrument instrument, MarkKind kind, long rate, ExactNumber fundingPerLot) {}
+    default void markSet(ClearedInstrument instrument, MarkKind kind, Funding.Payment funding) {}
+
+    default void settlementTermsSet(ClearedInstrument instrument) {}
+
+    default void fundingForecast(ClearedInstrument instrument) {}
+
+    /** The instrument is absent for the common fund. */
+    default void debtChanged(int assetId, int accountId, int instrumentId, long debt, DebtCause cause) {}
+
+    /** The position is still as it was. */
+    default void positionExpired(ClearedInstrument instrument, int position, Closing closing) {}
 
     default void indexSet(ClearedInstrument instrument) {}
 

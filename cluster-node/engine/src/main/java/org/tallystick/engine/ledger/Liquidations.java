@@ -6,6 +6,8 @@ import static org.tallystick.engine.ledger.Positions.MAINTENANCE;
 
 import java.util.BitSet;
 import java.util.function.IntBinaryOperator;
+import org.agrona.collections.IntArrayList;
+import org.agrona.collections.LongArrayList;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
@@ -17,7 +19,7 @@ import org.tallystick.engine.request.NewOrder;
 
 /**
  * Liquidates weak positions once a settlement cycle has settled: {@link #closeOut}, and if that leaves the liquidation
- * account (the "house") a position, {@link #houseLimit}, {@link #deleverage} and {@link #end}. Between these steps, the
+ * account (the "house") a position, {@link #houseLimit}, {@link #deleverage} and {@link #end}; then {@link #refund}. Between these steps, the
  * market cancels orders and trades.
  */
 public final class Liquidations {
@@ -31,6 +33,12 @@ public final class Liquidations {
     private final LedgerEvents.Closing closing = new LedgerEvents.Closing();
     private final LedgerEvents.HouseSums sums = new LedgerEvents.HouseSums();
     private final LongHeap opposite = new LongHeap(0, (first, second) -> compareSparePerLot((int) first, (int) second));
+
+    // The liquidated accounts that may get a refund, and what each was charged beyond its fee.
+    private final IntArrayList depositors = new IntArrayList();
+    private final LongArrayList deposits = new LongArrayList();
+    private long allDeposits;
+
     private final ExactNumber tooFew = new ExactNumber();
     private final ExactNumber middle = new ExactNumber();
     private final ExactNumber scratch = new ExactNumber();
@@ -79,9 +87,42 @@ public final class Liquidations {
         }
         closing.charge = scratch.atLeastZero().saturated();
         sums.charges += closing.charge;
+        noteDeposit(instrument, position);
         describe(position);
         events.closedOut(instrument, position, balances.cash(positions.balance(position)), closing);
         handToHouse(instrument, position, PositionCause.CLOSE_OUT);
+    }
+
+    private void noteDeposit(ClearedInstrument instrument, int position) {
+        int feePpm = instrument.settlementTerms().liquidationFeePpm();
+        if (feePpm != ClearingTerms.ABSENT) {
+            long fee = Contract.fee(instrument.contract().value(scratch.set(closing.lots), closing.ticks), feePpm)
+                    .saturated();
+            if (closing.charge > fee) {
+                depositors.addInt(positions.accountId(position));
+                deposits.addLong(closing.charge - fee);
+                allDeposits += closing.charge - fee;
+            }
+        }
+    }
+
+    /** Returns to the liquidated accounts what their fees and the liquidation account's loss have left of their charges. */
+    public void refund(ClearedInstrument instrument) {
+        long left = allDeposits - instrument.houseLoss();
+        for (int i = 0; left > 0 && i < deposits.size(); i++) {
+            ledger.transfer(
+                    instrument.pool().row,
+                    ledger.open(instrument.quote(), depositors.getInt(i)),
+                    scratch.set(deposits.getLong(i))
+                            .multiply(left)
+                            .divide(allDeposits)
+                            .saturated(),
+                    TransferKind.REFUND,
+                    cause);
+        }
+        depositors.clear();
+        deposits.clear();
+        allDeposits = 0;
     }
 
     /** Halves the interval. A further lot frees at least as much margin as it is charged, so more lots never do worse. */
@@ -129,6 +170,24 @@ public final class Liquidations {
                 sums.ticks,
                 isBuy,
                 ticksPaidBy(Math.min(fund, instrument.budget().left(clock.nowNs)), instrument));
+    }
+
+    /** The lots that the liquidation account can trade at a price beyond its limit, with what better fills have saved. */
+    public long lotsPaidBySavings(ClearedInstrument instrument, long limitTicks, long ticks) {
+        long beyond = (limitTicks - ticks) * sums.lots.signum();
+        if (beyond <= 0 || instrument.settlementTerms().liquidationFeePpm() == ClearingTerms.ABSENT) {
+            return 0;
+        }
+        Contract contract = instrument.contract();
+        int house = instrument.house().row;
+        // Its result if the rest closed at the limit, less its result if everything had.
+        contract.value(positions.get(house, LOTS, scratch), limitTicks)
+                .subtract(positions.operand(house, Positions.SETTLED_VALUE))
+                .subtract(contract.value(other.set(sums.lots), limitTicks - instrument.prices().mark));
+        return scratch.divide(contract.tickValue())
+                .divide(beyond)
+                .atMost(positions.get(house, LOTS, other).abs())
+                .saturated();
     }
 
     private long ticksPaidBy(long money, ClearedInstrument instrument) {

@@ -7,6 +7,7 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.ShardTransferStatus;
 import org.tallystick.codecs.types.TransferKind;
+import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.Owner;
 import org.tallystick.engine.risk.TraderBlocks;
 
@@ -74,7 +75,7 @@ public final class LostTransfers {
         Asset asset = ledger.assets().get(credit.assetId());
         if (asset == null) {
             // It came back, and its asset is lost too. The events must still have every number, for the next restore.
-            asset = new Asset(credit.assetId(), "", 0, new Balances());
+            asset = new Asset(credit.assetId(), "", 0, new Balances(), new EngineClock());
         } else {
             ShardLink.Sums sums = links.sumsOf(link, asset);
             sums.sent().add(credit.amount());

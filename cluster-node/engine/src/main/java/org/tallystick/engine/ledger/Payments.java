@@ -33,7 +33,7 @@ public final class Payments {
 
     public Problem withdraw(Asset asset, int accountId, long amount, long reference) {
         int from = asset.balances().row(accountId);
-        Problem problem = checkOutgoing(ledger.balances().free(from), amount);
+        Problem problem = checkOutgoing(ledger, asset, accountId, amount);
         if (problem == null) {
             ledger.transfer(
                     from, asset.outside.row, amount, TransferKind.WITHDRAWAL, cause.set(Owner.NO_ID, reference));
@@ -43,7 +43,7 @@ public final class Payments {
 
     public Problem transfer(Asset asset, int accountId, int toAccountId, long amount, long reference) {
         int from = asset.balances().row(accountId);
-        Problem problem = checkOutgoing(ledger.balances().free(from), amount);
+        Problem problem = checkOutgoing(ledger, asset, accountId, amount);
         if (problem != null || !ledger.hasRoom(toAccountId, asset, null)) {
             return problem == null ? Problem.of(RejectReason.BOUND_REACHED) : problem;
         }
@@ -86,7 +86,21 @@ public final class Payments {
         return amount > room ? new Problem(RejectReason.BOUND_REACHED, AMOUNT, room) : null;
     }
 
-    static Problem checkOutgoing(long spare, long amount) {
+    /** Whether an account may pay an amount away. */
+    static Problem checkOutgoing(Ledger ledger, Asset asset, int accountId, long amount) {
+        int balance = asset.balances().row(accountId);
+        long free = ledger.balances().free(balance);
+        Problem problem = checkOutgoing(free, amount);
+        if (problem != null || !ledger.isFair() || !ledger.balances().hasUsers(balance)) {
+            return problem;
+        }
+        long most = ledger.isLocked(asset, accountId)
+                ? 0
+                : Math.max(0, free - asset.doubtfulPrices.lossAtQuotes(accountId));
+        return amount > most ? new Problem(RejectReason.STALE_PRICE, AMOUNT, most) : null;
+    }
+
+    private static Problem checkOutgoing(long spare, long amount) {
         if (amount <= 0) {
             return NOT_POSITIVE;
         }

@@ -35,10 +35,16 @@ public final class PriceGuard {
     }
 
     public boolean isStaleAt(long nowNs) {
-        return isHolding()
-                || maxAgeMs != ClearingTerms.ABSENT
-                        && hasAnchor()
-                        && nowNs - anchorNs > maxAgeMs * ClearedInstrument.MILLISECOND_NS;
+        return nowNs > freshUntilNs();
+    }
+
+    long freshUntilNs() {
+        if (isHolding()) {
+            return Long.MIN_VALUE;
+        }
+        return maxAgeMs == ClearingTerms.ABSENT || !hasAnchor()
+                ? Long.MAX_VALUE
+                : anchorNs + Math.min(maxAgeMs * ClearedInstrument.MILLISECOND_NS, Long.MAX_VALUE - anchorNs);
     }
 
     /** How far a price may get from another one, which may be missing, toward the one that is wanted. */

@@ -4,10 +4,13 @@ import static org.tallystick.codecs.clearing.Contract.HOUSE;
 import static org.tallystick.engine.ledger.Positions.LOTS;
 import static org.tallystick.engine.ledger.Positions.SETTLED_VALUE;
 
+import java.util.BitSet;
+import java.util.function.IntBinaryOperator;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.TransferKind;
+import org.tallystick.engine.index.RecentTrades;
 import org.tallystick.engine.request.NewOrder;
 
 /** The part of a settlement cycle that collects losses and distributes gains. {@link Liquidations} and the market do the rest. */
@@ -19,35 +22,72 @@ public final class Settlement {
     private final LedgerEvents events;
     private final LedgerEvents.Cause cause = new LedgerEvents.Cause();
     private final LedgerEvents.CycleTotals sums = new LedgerEvents.CycleTotals();
-    private final ExactNumber fundingPerLot = new ExactNumber();
+    private final LedgerEvents.Closing closing = new LedgerEvents.Closing();
+    private final Funding.Payment noFunding = new Funding.Payment();
+    private final Funding.Payment funding = new Funding.Payment();
+    private final BitSet defaulters = new BitSet();
+    private final RecentTrades trades;
+    private final IntBinaryOperator sessions;
     private final ExactNumber due = new ExactNumber();
     private final ExactNumber scratch = new ExactNumber();
     private final ExactNumber allLots = new ExactNumber();
     private final ExactNumber allValues = new ExactNumber();
+    private Funding.Payment payment;
     private TransferKind kind;
 
-    public Settlement(Ledger ledger, LedgerEvents events) {
+    /** {@code sessions} is that of {@link Liquidations}. */
+    public Settlement(Ledger ledger, LedgerEvents events, RecentTrades trades, IntBinaryOperator sessions) {
+        this.trades = trades;
+        this.sessions = sessions;
         this.ledger = ledger;
         positions = ledger.positions();
         this.events = events;
     }
 
-    /** Sets the mark price. Funding takes a rate, which may be absent. The order losses are stale until they are recounted. */
-    public void begin(ClearedInstrument instrument, long ticks, MarkKind markKind, long rate) {
-        fundingPerLot.set(0);
-        if (markKind == MarkKind.FUNDING) {
-            instrument.endFundingPeriod(rate, fundingPerLot);
+    /** Sets the mark price. The order losses are stale until they are recounted. */
+    public void begin(ClearedInstrument instrument, long ticks, MarkKind markKind) {
+        instrument.mark(ticks, false);
+        announce(instrument, markKind, noFunding);
+    }
+
+    /** The same for funding. The rate may be absent, and so may the time at which it was scheduled. */
+    public void beginFunding(ClearedInstrument instrument, long rate, long scheduledNs) {
+        instrument.mark(instrument.prices().mark, scheduledNs != ABSENT);
+        if (ledger.isFair() && hasUnsettled(instrument)) {
+            announce(instrument, MarkKind.PRE_FUNDING, noFunding);
+            settle(instrument);
         }
+        funding.rate = rate;
+        funding.scheduledNs = scheduledNs;
+        instrument.funding().pay(funding);
+        announce(instrument, MarkKind.FUNDING, funding);
+    }
+
+    /** The unsettled amounts add up to 0, so the liquidation account never has the only one. */
+    private boolean hasUnsettled(ClearedInstrument instrument) {
+        RowIndex index = instrument.positions();
+        int id = index.nextId(HOUSE);
+        while (id != 0 && findUnsettled(instrument, index.row(id)).signum() == 0) {
+            id = index.nextId(id);
+        }
+        return id != 0;
+    }
+
+    private void announce(ClearedInstrument instrument, MarkKind markKind, Funding.Payment owed) {
+        payment = owed;
         kind = markKind == MarkKind.FUNDING ? TransferKind.FUNDING : TransferKind.SETTLEMENT;
         cause.set(instrument.id(), ABSENT);
-        instrument.mark(ticks);
-        events.markSet(instrument, markKind, rate, fundingPerLot);
+        events.markSet(instrument, markKind, owed);
     }
 
     /** Collects and distributes at the mark price, and clears all order losses of the instrument. */
     public void settle(ClearedInstrument instrument) {
         Asset asset = instrument.quote();
         collect(instrument);
+        if (!defaulters.isEmpty()) {
+            trades.markDefaulted(instrument.id(), defaulters);
+            defaulters.clear();
+        }
         sums.collected = asset.settlement.cash();
         sums.fromPool = cover(instrument.pool(), asset);
         sums.fromCommonPool = cover(asset.commonPool(), asset);
@@ -60,11 +100,12 @@ public final class Settlement {
         events.runSettled(instrument, sums);
     }
 
+    private ExactNumber findUnsettled(ClearedInstrument instrument, int position) {
+        return instrument.value(position, due).subtract(positions.operand(position, SETTLED_VALUE));
+    }
+
     private ExactNumber findDue(ClearedInstrument instrument, int position) {
-        return instrument
-                .value(position, due)
-                .subtract(positions.operand(position, SETTLED_VALUE))
-                .subtract(positions.get(position, LOTS, scratch).multiply(fundingPerLot));
+        return findUnsettled(instrument, position).subtract(payment.owedBy(positions.get(position, LOTS, scratch)));
     }
 
     private void collect(ClearedInstrument instrument) {
@@ -86,12 +127,20 @@ public final class Settlement {
             long paid = positions.spare(each, scratch).atLeastZero().atMost(due).saturated();
             ledger.transfer(positions.balance(each), instrument.quote().settlement.row, paid, kind, cause);
             if (due.isAbove(paid)) {
-                events.lossUnpaid(instrument, id, due, paid);
+                leaveUnpaid(instrument, id, paid);
             }
         }
         if (allLots.signum() != 0 || allValues.signum() != 0) {
             throw new IllegalStateException("the ledger does not balance: the positions of instrument "
                     + instrument.id() + " sum to " + allLots + " lots, settled at " + allValues);
+        }
+    }
+
+    private void leaveUnpaid(ClearedInstrument instrument, int accountId, long paid) {
+        events.lossUnpaid(instrument, accountId, due, paid);
+        if (ledger.isFair()) {
+            ledger.debts().add(instrument, accountId, due.add(-paid).saturated());
+            defaulters.set(accountId);
         }
     }
 
@@ -146,10 +195,17 @@ public final class Settlement {
         instrument.holdings.release();
         ledger.mergePool(instrument);
         instrument.prices().isExpired = true;
+        instrument.funding().restore(ABSENT, ABSENT);
     }
 
     private void expire(ClearedInstrument instrument, int position) {
         if (positions.get(position, LOTS, scratch).signum() != 0) {
+            if (ledger.isFair() && positions.isOfAccount(position)) {
+                closing.lots.set(scratch);
+                closing.ticks = instrument.prices().mark;
+                closing.sessionId = sessions.applyAsInt(positions.accountId(position), positions.sessionId(position));
+                events.positionExpired(instrument, position, closing);
+            }
             ledger.change(instrument, position, scratch.negate(), instrument.prices().mark, PositionCause.EXPIRY);
         }
         ledger.closeIfEmpty(instrument, position);

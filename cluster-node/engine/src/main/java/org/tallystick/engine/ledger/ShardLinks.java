@@ -68,7 +68,7 @@ public final class ShardLinks {
     public Problem send(ShardLink link, int accountId, Credit credit, int sessionId) {
         Asset asset = ledger.assets().get(credit.assetId);
         int from = asset.balances().row(accountId);
-        Problem problem = Payments.checkOutgoing(ledger.balances().free(from), credit.amount);
+        Problem problem = Payments.checkOutgoing(ledger, asset, accountId, credit.amount);
         if (problem != null || !hasRoomForSums(link, asset)) {
             return problem == null ? Problem.of(RejectReason.BOUND_REACHED) : problem;
         }

@@ -24,7 +24,8 @@ import org.tallystick.engine.request.RecentTrade;
 
 /** Books the trades of cleared instruments with their fees, and their busts. Side 0 is the buy, side 1 the sell. */
 public final class TradeBookings {
-    private static final Problem SHORT = new Problem(RejectReason.INSUFFICIENT_FUNDS, "tradeId");
+    private static final String TRADE_ID = "tradeId";
+    private static final Problem SHORT = new Problem(RejectReason.INSUFFICIENT_FUNDS, TRADE_ID);
 
     private final Ledger ledger;
     private final Balances balances;
@@ -47,6 +48,9 @@ public final class TradeBookings {
 
     /** The side that pays its fee first. */
     private int first;
+
+    /** Whether the bust that is checked lowers an available balance that a stale price locks. */
+    private boolean spendsLockedMoney;
 
     private final ExactNumber scratch = new ExactNumber();
     private final ExactNumber other = new ExactNumber();
@@ -241,7 +245,10 @@ public final class TradeBookings {
         sessionIds[0] = trade.sessionIds[0];
         sessionIds[1] = trade.sessionIds[1];
         if (accountIds[0] == HOUSE || accountIds[1] == HOUSE) {
-            return new Problem(RejectReason.UNSUPPORTED, "tradeId");
+            return new Problem(RejectReason.UNSUPPORTED, TRADE_ID);
+        }
+        if (trade.isDefaulted) {
+            return new Problem(RejectReason.LOSS_UNPAID, TRADE_ID);
         }
         int lacking = 0;
         for (int side = 0; side < 2 && instrument.isDerivative() && !isWithItself(); side++) {
@@ -255,12 +262,16 @@ public final class TradeBookings {
         if (!ledger.hasRoom(instrument, lacking) || balanceCount > MessageLimits.MAX_BALANCES) {
             return Problem.of(RejectReason.BOUND_REACHED);
         }
+        spendsLockedMoney = false;
         boolean isCovered = !scratch.set(fees[0])
                         .add(fees[1])
                         .isAbove(instrument.quote().fees().cash())
                 && bearsBust(instrument, 0)
                 && bearsBust(instrument, 1);
-        return isCovered ? null : SHORT;
+        if (!isCovered) {
+            return SHORT;
+        }
+        return spendsLockedMoney ? new Problem(RejectReason.STALE_PRICE, TRADE_ID) : null;
     }
 
     /** A balance or position may have ended since the trade, and then reads as 0. */
@@ -286,11 +297,13 @@ public final class TradeBookings {
             available.subtract(scratch.atLeastZero());
         } else {
             available.add(contract.value(scratch.set(change), ticks));
+            spendsLockedMoney |= change > 0 && ledger.isLocked(instrument.base(), accountIds[side]);
             if (balances.available(balanceOf(instrument.base(), side), scratch)
                     .isBelow(other.set(change).multiply(contract.lotAmount()))) {
                 return false;
             }
         }
+        spendsLockedMoney |= ledger.isLocked(quote) && available.isBelow(balances.available(quote, scratch));
         return available.signum() >= 0 && balances.cash(quote) >= -fees[side];
     }
 

@@ -141,7 +141,7 @@ final class Cascades {
                     && isWithinStep()
                     && budget.mayTradeAny()
                     && skipsLeft > 0
-                    && (order = special.waiting.firstElected()) != Orders.NONE) {
+                    && (order = nextToExecute(instrument)) != Orders.NONE) {
                 execute(instrument, order);
             }
         } while (trailingStops.trail(instrument));
@@ -151,7 +151,13 @@ final class Cascades {
             }
         }
         skipped.clear();
-        special.hasCascade = special.waiting.firstElected() != Orders.NONE;
+        special.hasCascade = nextToExecute(instrument) != Orders.NONE;
+    }
+
+    /** Stops that waited at a band were triggered first. */
+    private int nextToExecute(Instrument instrument) {
+        int released = executions.bands().firstReleased(instrument);
+        return released == Orders.NONE ? instrument.special().waiting.firstElected() : released;
     }
 
     private void execute(Instrument instrument, int order) {

@@ -2,6 +2,7 @@ package org.tallystick.engine.market;
 
 import java.util.function.ObjIntConsumer;
 import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
@@ -109,6 +110,12 @@ public final class Clearing {
             instrument.cleared(ledger.addInstrument(definition, terms));
             events.instrumentDefined(instrument);
             events.clearingSet(instrument.cleared());
+            if (instrument.isDerivative() && ledger.isFair()) {
+                setTerms(
+                        instrument.cleared(),
+                        SettlementTerms.defaults(instrument.cleared().isPerpetual()),
+                        null);
+            }
         }
         return problem;
     }
@@ -126,6 +133,38 @@ public final class Clearing {
         derivative.budget().amount = amount;
         events.liquidationBudgetSet(derivative);
         return null;
+    }
+
+    /** The fee may be absent. */
+    public Problem setLiquidationFee(ClearedInstrument derivative, int feePpm) {
+        return setTerms(
+                derivative,
+                derivative.settlementTerms().withFee(feePpm),
+                ContractRules.checkLiquidationFee(derivative, feePpm));
+    }
+
+    /** Period and interval may be absent. */
+    public Problem setFundingTerms(ClearedInstrument derivative, int periodMs, int intervalMs) {
+        return setTerms(
+                derivative,
+                derivative.settlementTerms().withFunding(periodMs, intervalMs),
+                ContractRules.checkFunding(derivative, periodMs, intervalMs));
+    }
+
+    /** The maximum may be absent. */
+    public Problem setBasis(ClearedInstrument derivative, int basisPpm, int maxPpm) {
+        return setTerms(
+                derivative,
+                derivative.settlementTerms().withBasis(basisPpm),
+                ContractRules.checkBasis(derivative, basisPpm, maxPpm));
+    }
+
+    private Problem setTerms(ClearedInstrument derivative, SettlementTerms terms, Problem problem) {
+        if (problem == null) {
+            derivative.settlementTerms(terms);
+            events.settlementTermsSet(derivative);
+        }
+        return problem;
     }
 
     void onTimer() {
@@ -168,6 +207,7 @@ public final class Clearing {
         for (ClearedInstrument cleared : ledger.instruments().values()) {
             Instrument instrument = instruments.get(cleared.id());
             cleared.restorePhase(instrument.phase() == TradingPhase.CONTINUOUS);
+            cycles.references().restore(instrument);
             if (cleared.prices().isExpired) {
                 instruments.expired().add(instrument);
             }

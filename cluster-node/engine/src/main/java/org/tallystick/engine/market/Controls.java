@@ -22,6 +22,7 @@ public final class Controls {
     private final CancelJobs jobs;
     private final PostTradeEffects effects;
     private final MarketEvents events;
+    private final ReferencePrices references;
     private long busts;
 
     Controls(LiveOrders live, TraderBlocks blocks, CancelJobs jobs, PostTradeEffects effects, MarketEvents events) {
@@ -30,6 +31,7 @@ public final class Controls {
         this.jobs = jobs;
         this.effects = effects;
         this.events = events;
+        references = new ReferencePrices(live.ledger(), events);
     }
 
     public Problem setQuotas(long reservePercent, long guaranteedPercent) {
@@ -103,6 +105,7 @@ public final class Controls {
             instrument.openProtection().set(settings);
         }
         events.protectionSet(instrument, instrument.protection());
+        references.onProtection(instrument);
     }
 
     public Problem setReferencePrice(Instrument instrument, long price) {
@@ -110,8 +113,7 @@ public final class Controls {
         if (reason != RejectReason.NONE) {
             return new Problem(reason, "price");
         }
-        instrument.openProtection().references(price, price);
-        events.referencePriceSet(instrument, price);
+        references.set(instrument, price);
         return null;
     }
 

@@ -35,6 +35,9 @@ final class DistressedOrders {
     private final IntPredicate lackingMargin = this::lacksMargin;
     private final IntPredicate ofCalled = this::isOfCalled;
 
+    /** Whether the reduce-only orders of closed accounts stay even if they count. */
+    private boolean keepsCounted;
+
     DistressedOrders(LiveOrders live, Cancellations cancellations, FundsCheck funds, MarketEvents events) {
         this.live = live;
         this.orders = live.orders();
@@ -83,15 +86,35 @@ final class DistressedOrders {
         }
     }
 
-    /** Cancels all orders of the {@link #closed} accounts, and returns how many accounts those were. */
+    /** Cancels the orders of the {@link #closed} accounts, except those that protect what is left. Returns the number of accounts. */
     int cancelClosed(Instrument instrument, CancelReason reason) {
         int accounts = closed.cardinality();
         if (accounts > 0) {
+            keepsCounted = reason == CancelReason.DELEVERAGED;
             find(instrument, ofClosed);
             withdraw(found, reason);
+            if (live.ledger().keepsStops()) {
+                fitExits(instrument, reason);
+            }
             closed.clear();
         }
         return accounts;
+    }
+
+    /** The orders that stayed shrink to their positions. Those that count end if their account still lacks cover. */
+    private void fitExits(Instrument instrument, CancelReason reason) {
+        for (int id = closed.nextSetBit(0); id >= 0; id = closed.nextSetBit(id + 1)) {
+            cancellations.links().positionChanged(instrument.cleared(), id);
+        }
+        cancellations.links().followPositions();
+        for (int id = closed.nextSetBit(0); id >= 0; id = closed.nextSetBit(id + 1)) {
+            closed.set(id, instrument.cleared().isUncovered(id));
+        }
+        if (keepsCounted && !closed.isEmpty()) {
+            keepsCounted = false;
+            find(instrument, ofClosed);
+            withdraw(found, reason);
+        }
     }
 
     /** Cancels the orders of the {@link #called} accounts that do not reduce, and then all that count where cover is lacking. */
@@ -105,7 +128,15 @@ final class DistressedOrders {
     }
 
     private boolean isOfClosed(int order) {
-        return closed.get(orders.accountId(order));
+        return closed.get(orders.accountId(order))
+                && !(protectsPosition(order) && (keepsCounted || live.counted().of(order) == 0));
+    }
+
+    private boolean protectsPosition(int order) {
+        return order != Orders.NONE
+                && live.isExit(order)
+                && live.instruments().of(order).cleared().direction(orders.accountId(order))
+                        == (orders.isBuy(order) ? -1 : 1);
     }
 
     private boolean isOfCalled(int order) {
@@ -164,8 +195,17 @@ final class DistressedOrders {
     private void withdraw(IntArrayList handles, CancelReason reason) {
         for (int i = 0; i < handles.size(); i++) {
             if (orders.isLive(handles.getInt(i))) {
-                cancellations.withdraw(handles.getInt(i), reason);
+                withdraw(handles.getInt(i), reason);
             }
+        }
+    }
+
+    private void withdraw(int order, CancelReason reason) {
+        LinkedOrders links = cancellations.links();
+        if (reason != CancelReason.FINAL_PRICE && protectsPosition(links.partner(order))) {
+            links.withdrawKeepingStop(order, reason);
+        } else {
+            cancellations.withdraw(order, reason);
         }
     }
 }

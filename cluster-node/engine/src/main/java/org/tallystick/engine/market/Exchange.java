@@ -101,8 +101,7 @@ public final class Exchange {
         calendars = new Calendars(instruments, timetable, steps, events);
         controls = new Controls(live, blocks, jobs, effects, events);
         DistressedOrders distressed = new DistressedOrders(live, cancellations, checks.funds(), events);
-        runs = new SettlementCycles(
-                live, distressed, frequent, phases, calendars, cascades, cancellations.links(), budget, events);
+        runs = new SettlementCycles(live, distressed, frequent, phases, calendars, cascades, effects, budget, events);
         listings = new Listings(live, cancellations, runs, work, timetable, events);
         clearing = new Clearing(live, effects.bookings().rates(), runs, listings, events);
     }
@@ -160,6 +159,9 @@ public final class Exchange {
             executions.followPositions();
             instruments.forEach(runs::restoreCover);
         }
+        if (ledger.isFair() && !before.has(Rules.Feature.FAIR_CLEARING)) {
+            instruments.forEach(runs.references()::onProtection);
+        }
     }
 
     /** Begins a transaction at this engine time: orders that are due expire, and scheduled steps and timed marks are taken. */
@@ -174,8 +176,9 @@ public final class Exchange {
             steps.takeDue();
         }
         if (clock.firstMarkNs <= nowNs && (isFlowRow || isTimerClock)) {
-            runs.takeTimedMarks(nowNs);
+            runs.takeDue(nowNs);
         }
+        ledger.collectDebts();
     }
 
     /** Engine time falls. This takes the place of {@link #advance} and a request. */
@@ -215,7 +218,7 @@ public final class Exchange {
         }
         steps.onTimer(hash);
         if (isTimerClock && clock.firstMarkNs <= nowNs) {
-            runs.takeTimedMarks(nowNs);
+            runs.takeDue(nowNs);
         }
     }
 
@@ -296,7 +299,7 @@ public final class Exchange {
 
     /** Auctions that price bands have started since the engine was made. It is no part of the state. */
     public long volatilityAuctions() {
-        return executions.volatilityAuctions();
+        return executions.bands().auctions();
     }
 
     public Calendars calendars() {

@@ -1,11 +1,9 @@
 package org.tallystick.engine.market;
 
-import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OrdType;
-import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Standing;
@@ -32,11 +30,10 @@ final class Executions {
     private final MarketEvents events;
     private final PreTradeChecks checks;
     private final PostTradeEffects effects;
-    private final Timetable timetable;
+    private final PriceBands bands;
     private final Sum128 volume = new Sum128();
     private final WorkBudget budget;
     private long work;
-    private long volatilityAuctions;
 
     /** The most orders or levels that a forecast has visited for the present aggressor. */
     private long searched;
@@ -51,7 +48,7 @@ final class Executions {
             WorkBudget budget,
             MarketEvents events) {
         this.budget = budget;
-        this.timetable = timetable;
+        bands = new PriceBands(live, checks, timetable, events);
         this.checks = checks;
         this.effects = effects;
         this.live = live;
@@ -64,8 +61,8 @@ final class Executions {
         forecast = new FillForecast(live, selfTrades, links);
     }
 
-    long volatilityAuctions() {
-        return volatilityAuctions;
+    PriceBands bands() {
+        return bands;
     }
 
     /** Rises with every order that is met or moved; only differences mean anything. */
@@ -150,7 +147,7 @@ final class Executions {
         boolean buy = orders.isBuy(taker);
         long price = orders.price(taker);
         long limit = price != Instrument.NO_PRICE ? price : buy ? Long.MAX_VALUE : -Long.MAX_VALUE;
-        long furthest = instrument.protection() == null ? limit : furthestPrice(instrument, buy, limit);
+        long furthest = instrument.protection() == null ? limit : bands.furthestPrice(instrument, taker, limit);
         int accountId = orders.accountId(taker);
         long workBefore = work;
         long seqBefore = events.eventSeq();
@@ -169,11 +166,11 @@ final class Executions {
             return true;
         }
         if (furthest != limit && ended == null && instrument.book().isMarketable(buy, limit)) {
-            ended = stopAtBand(instrument, taker);
+            ended = bands.stop(instrument, taker);
         } else if (ended == null && orders.isImmediate(taker)) {
             ended = OrderRules.hasLimit(orders.ordType(taker))
                     ? CancelReason.IOC_REMAINDER
-                    : CancelReason.MARKET_REMAINDER;
+                    : bands.onMarketRemainder(instrument, taker);
         }
         if (ended != null) {
             cancellations.end(taker, ended);
@@ -213,24 +210,6 @@ final class Executions {
         return true;
     }
 
-    /** The worst price at which an aggressor with this limit may trade within the bands; {@link Instrument#NO_PRICE} for none. */
-    private static long furthestPrice(Instrument instrument, boolean buy, long limit) {
-        PriceProtection protection = instrument.protection();
-        BookSide opposite = instrument.book().side(!buy);
-        if (!protection.settings().hasBand() || !opposite.isReachedBy(limit)) {
-            return limit;
-        }
-        long best = opposite.bestPrice();
-        boolean hasReference = protection.reference() != PriceProtection.ABSENT;
-        long lower = hasReference ? protection.band(false) : protection.bandAround(best, false);
-        long upper = hasReference ? protection.band(true) : protection.bandAround(best, true);
-        // Where the best price is beyond the other edge, the aggressor may not even trade there.
-        if (buy) {
-            return best < lower ? Instrument.NO_PRICE : Math.min(limit, upper);
-        }
-        return best > upper ? Instrument.NO_PRICE : Math.max(limit, lower);
-    }
-
     private CancelReason whyNotFillable(OrderBook book, int taker, long furthest, long limit, long mostFills) {
         long mostLevels = budget.isInForce() ? mostFills : Long.MAX_VALUE;
         CancelReason reason = forecast.whyNotFillable(book, taker, furthest, mostFills, mostLevels);
@@ -241,30 +220,6 @@ final class Executions {
         boolean isForBand = forecast.whyNotFillable(book, taker, limit, mostFills, mostLevels) == null;
         searched = Math.max(searched, forecast.visited());
         return isForBand ? CancelReason.PRICE_BAND : reason;
-    }
-
-    /** Answers why the rest of the taker ends, or null where it takes part in the auction. Pegs follow when it is settled. */
-    private CancelReason stopAtBand(Instrument instrument, int taker) {
-        if (!instrument.hasVolatilityAuctions()) {
-            return CancelReason.PRICE_BAND;
-        }
-        long price = instrument.book().side(!orders.isBuy(taker)).bestPrice();
-        instrument.interrupt(TradingPhase.VOLATILITY_AUCTION);
-        volatilityAuctions++;
-        events.phaseChanged(instrument, TradingPhase.CONTINUOUS, PhaseReason.PRICE_BAND, price);
-        timetable.timeAuction(instrument, instrument.settings().auctionSeconds());
-        timetable.update(instrument);
-        if (!orders.isImmediate(taker)) {
-            return null;
-        }
-        if (OrderRules.isImmediate(orders.timeInForce(taker))
-                || orders.price(taker) != Instrument.NO_PRICE
-                || instrument.lastPrice() == Instrument.NO_PRICE) {
-            return CancelReason.PRICE_BAND;
-        }
-        live.joinAuction(taker);
-        events.orderRestated(taker, orders.leavesQty(taker), RestateReason.ACTIVATED);
-        return null;
     }
 
     /** Answers why the rest of the taker ends although more could trade, or null. */
@@ -395,6 +350,9 @@ final class Executions {
             long quantity = isBySlices && budget.allowsSlices(trades)
                     ? Math.min(terms.displayedQty(buy), terms.displayedQty(sell))
                     : Math.min(orders.leavesQty(buy), orders.leavesQty(sell));
+            if (!canPay(instrument, buy, price, quantity) || !canPay(instrument, sell, price, quantity)) {
+                continue;
+            }
             fillResting(instrument, buy, quantity);
             fillResting(instrument, sell, quantity);
             effects.trade(
@@ -409,6 +367,15 @@ final class Executions {
             events.auctionUncrossed(instrument, price, volume.saturated(), trades);
         }
         return isComplete;
+    }
+
+    /** Cancels an order that cannot. */
+    private boolean canPay(Instrument instrument, int order, long price, long quantity) {
+        CancelReason refused = checks.auctionFill(order, instrument, price, quantity);
+        if (refused != null) {
+            cancellations.withdraw(order, refused);
+        }
+        return refused == null;
     }
 
     private static int firstAt(Instrument instrument, boolean buy, long price) {

@@ -81,10 +81,36 @@ final class Followers extends EntryList {
             pack();
         }
         super.add(order);
-        orderIds[slots] = orders.orderId(order);
-        handles[slots] = order;
-        lows[slots] = Long.MIN_VALUE;
-        change(slots++);
+        fill(slots++, order);
+    }
+
+    /** It takes time in proportion to the list, so it is only for the one stop that an auction may give back. */
+    @Override
+    public void insert(int order, Orders table) {
+        pack();
+        super.insert(order, table);
+        int at = ~Arrays.binarySearch(orderIds, 0, slots, orders.orderId(order));
+        for (int to = slots; to > at; to--) {
+            copy(to - 1, to);
+        }
+        slots++;
+        fill(at, order);
+    }
+
+    private void fill(int at, int order) {
+        orderIds[at] = orders.orderId(order);
+        handles[at] = order;
+        lows[at] = Long.MIN_VALUE;
+        change(at);
+    }
+
+    private void copy(int from, int to) {
+        lows[to] = lowOf(from);
+        highs[to] = highs[from];
+        watched[to] = watched[from];
+        owners[to] = owners[from];
+        orderIds[to] = orderIds[from];
+        handles[to] = handles[from];
     }
 
     @Override
@@ -116,12 +142,7 @@ final class Followers extends EntryList {
         int packed = 0;
         for (int at = 0; at < slots; at++) {
             if (handles[at] != Orders.NONE) {
-                lows[packed] = lowOf(at);
-                highs[packed] = highs[at];
-                watched[packed] = watched[at];
-                owners[packed] = owners[at];
-                orderIds[packed] = orderIds[at];
-                handles[packed++] = handles[at];
+                copy(at, packed++);
             }
         }
         slots = packed;

@@ -174,6 +174,14 @@ public final class Instrument {
 
     void cleared(ClearedInstrument clearing) {
         cleared = clearing;
+        clearing.quotedBy(this::bestQuote);
+    }
+
+    /** Side 0 is the bid. A call phase has none, because its orders may be far from any price that will trade. */
+    private long bestQuote(int side) {
+        return isCall() || book.side(side == 0).isEmpty()
+                ? NO_PRICE
+                : book.side(side == 0).bestPrice();
     }
 
     public boolean isDerivative() {

@@ -76,10 +76,22 @@ final class LinkedOrders {
                 && terms.get(cancelled, Term.BRACKET_ORDER_ID) != otherId) {
             return false;
         }
-        spared = other;
-        cancellations.withdraw(cancelled, CancelReason.OCO);
-        spared = Orders.NONE;
+        withdrawSparing(cancelled, CancelReason.OCO, other);
         return true;
+    }
+
+    /** The exchange cancels an order. An untriggered partner stays, where the rules keep stops. */
+    void withdrawKeepingStop(int order, CancelReason reason) {
+        int partner = partner(order);
+        boolean stays =
+                live.ledger().keepsStops() && partner != Orders.NONE && terms.standing(partner) == Standing.SLEEPING;
+        withdrawSparing(order, reason, stays ? partner : Orders.NONE);
+    }
+
+    private void withdrawSparing(int order, CancelReason reason, int other) {
+        spared = other;
+        cancellations.withdraw(order, reason);
+        spared = Orders.NONE;
     }
 
     void traded(int order, long quantity) {
@@ -155,7 +167,17 @@ final class LinkedOrders {
 
     /** The most that a reduce-only order may have open, once its account has traded so much more on its side. */
     long reducible(int order, long traded) {
-        return live.instruments().of(order).cleared().reducible(orders.accountId(order), orders.isBuy(order), traded);
+        ClearedInstrument instrument = live.instruments().of(order).cleared();
+        return coversEntries(order)
+                ? instrument.protectable(orders.accountId(order), orders.isBuy(order))
+                : instrument.reducible(orders.accountId(order), orders.isBuy(order), traded);
+    }
+
+    /** Whether it also protects what resting orders will add. The leg of a bracket grows with its entry instead. */
+    private boolean coversEntries(int order) {
+        return terms.standing(order) == Standing.SLEEPING
+                && live.ledger().keepsStops()
+                && !(isLeg(order) && terms.has(order, Term.BRACKET_ORDER_ID));
     }
 
     private boolean shrinkOrCancel(int order) {

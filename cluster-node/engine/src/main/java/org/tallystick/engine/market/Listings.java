@@ -7,10 +7,10 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.types.CancelReason;
-import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Standing;
-import org.tallystick.codecs.types.TrailUnit;
 import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.Term;
@@ -80,9 +80,10 @@ public final class Listings {
         boolean changesUnits = next.tickSize() != old.tickSize() || next.lotSize() != old.lotSize();
         boolean changesHolds = cleared != null && !cleared.isDerivative() && !contract.equals(cleared.contract());
         int[] byAge = changesUnits || changesHolds || next.maxQty() < old.maxQty() ? byAge(instrument) : new int[0];
+        TickChange tickChange = new TickChange(live, instrument, next.tickSize());
         forEachLive(byAge, order -> {
-            if (!fits(order, old, next)) {
-                cancellations.withdraw(order, CancelReason.AMENDED);
+            if (!tickChange.keeps(order) || !fitsSizes(order, old, next)) {
+                cancellations.links().withdrawKeepingStop(order, CancelReason.AMENDED);
             }
         });
         if (changesHolds) {
@@ -99,7 +100,7 @@ public final class Listings {
         }
         events.instrumentAmended(instrument, old.symbol());
         if (next.tickSize() != old.tickSize()) {
-            rebuildBook(instrument);
+            rebuildBook(instrument, () -> forEachLive(byAge, order -> round(order, tickChange)));
             rebuildProtection(instrument);
         }
         if (changesHolds) {
@@ -136,18 +137,10 @@ public final class Listings {
                 : null;
     }
 
-    private boolean fits(int order, InstrumentDefinition old, InstrumentDefinition next) {
+    private boolean fitsSizes(int order, InstrumentDefinition old, InstrumentDefinition next) {
         OrderTerms terms = orders.terms();
-        long tick = next.tickSize();
         long lot = next.lotSize();
-        // Their distances are counted in ticks, and would change their meaning.
-        boolean follows = orders.ordType(order) == OrdType.PEGGED
-                || orders.ordType(order) == OrdType.TRAILING_STOP
-                        && terms.get(order, Term.TRAIL_UNIT) != TrailUnit.BASIS_POINTS.value();
-        return (!follows || tick == old.tickSize())
-                && divides(tick, orders.price(order))
-                && divides(tick, terms.get(order, Term.STOP_PRICE))
-                && divides(lot, orders.leavesQty(order))
+        return divides(lot, orders.leavesQty(order))
                 && divides(lot, orders.cumQty(order))
                 && divides(lot, terms.get(order, Term.DISPLAY_QTY))
                 && divides(lot, terms.get(order, Term.DISPLAYED_QTY))
@@ -159,8 +152,15 @@ public final class Listings {
         return value == NewOrder.ABSENT || value % unit == 0;
     }
 
+    private void round(int order, TickChange tickChange) {
+        if (tickChange.round(order)) {
+            live.limits().changed(order, orders.leavesQty(order));
+            events.orderRestated(order, orders.leavesQty(order), RestateReason.AMENDED);
+        }
+    }
+
     /** Levels are ranked in ticks. The orders return in their old sequence, so pending work need not know. */
-    private void rebuildBook(Instrument instrument) {
+    private void rebuildBook(Instrument instrument, Runnable whileEmpty) {
         int[] all = byPriority(instrument);
         for (int order : all) {
             if (orders.terms().standing(order) == Standing.ACTIVE) {
@@ -174,6 +174,7 @@ public final class Listings {
             instrument.special().waiting.reset(instrument.definition().tickSize());
             instrument.special().trailAnew();
         }
+        whileEmpty.run();
         forEachLive(all, order -> live.rest(instrument, order));
         instrument.touched();
     }
@@ -188,6 +189,7 @@ public final class Listings {
                     .protection()
                     .references(next.nearestPrice(old.reference()), next.nearestPrice(old.staticReference()));
             events.protectionSet(instrument, instrument.protection());
+            cycles.references().onProtection(instrument);
         }
     }
 
@@ -201,7 +203,7 @@ public final class Listings {
         Problem problem = checkOrderCount(instrument);
         if (problem == null && finalPrice != NewOrder.ABSENT) {
             problem = settles
-                    ? SettlementCycles.checkPrice(instrument, finalPrice)
+                    ? cycles.guard(instrument, OutsidePrice.FINAL, finalPrice)
                     : new Problem(RejectReason.FIELD_NOT_ALLOWED, PRICE);
         } else if (problem == null
                 && settles
@@ -214,7 +216,7 @@ public final class Listings {
         forEachLive(byAge(instrument), order -> cancellations.withdraw(order, CancelReason.DELISTED));
         if (settles && (finalPrice != NewOrder.ABSENT || cleared.hasMark())) {
             // Flat accounts may have unsettled amounts, which are the same at any price.
-            cycles.expire(
+            cycles.expireAt(
                     instrument, finalPrice == NewOrder.ABSENT ? cleared.price(cleared.prices().mark) : finalPrice);
         }
         remove(instrument);
@@ -227,7 +229,7 @@ public final class Listings {
         if (instrument.cleared() != null) {
             live.ledger().remove(instrument.cleared());
         }
-        rebuildBook(instrument);
+        rebuildBook(instrument, () -> {});
         work.forget(instrument);
         timetable.forget(instrument);
         live.expiries().forget(instrument);

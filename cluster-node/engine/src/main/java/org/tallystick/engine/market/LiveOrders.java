@@ -383,18 +383,26 @@ final class LiveOrders {
         shares.countIds(participantId, oldIds() - oldIds);
     }
 
-    /** Lets an aggressor without a limit, which may not be admitted yet, become a market order of the auction. */
-    void joinAuction(int order) {
+    /**
+     * Lets an order without a place or a limit, which may not be admitted yet, become a market order of the auction, or cease to
+     * be one.
+     */
+    void changeList(int order, Standing standing) {
         boolean isAdmitted = find(orders.orderId(order)) != Orders.NONE;
         if (isAdmitted) {
             unlist(order);
         }
         terms.open(order);
-        terms.standing(order, Standing.IN_AUCTION);
-        if (isAdmitted) {
+        terms.standing(order, standing);
+        if (isAdmitted && listOf(order) != null) {
             listOf(order).insert(order, orders);
             shares.countInList(order, listOf(order), 1);
         }
+    }
+
+    /** Whether an order is reduce-only, under rules that clear the way for such orders. */
+    boolean isExit(int order) {
+        return (orders.flags(order) & NewOrder.REDUCE_ONLY) != 0 && ledger.keepsStops();
     }
 
     /** Whether long work must hear of the end of this order. */

@@ -96,7 +96,8 @@ final class OrderRules {
         if (instrument.hasDueOrders()) {
             return RejectReason.WORK_PENDING;
         }
-        RejectReason reason = checkOrderQuantity(request.quantity, instrument);
+        boolean isExit = (request.flags & NewOrder.REDUCE_ONLY) != 0 && rules.has(Rules.Feature.LASTING_STOPS);
+        RejectReason reason = checkOrderQuantity(request.quantity, instrument, !isExit);
         return reason == NONE ? checkPrice(request, instrument, rules) : reason;
     }
 
@@ -126,12 +127,12 @@ final class OrderRules {
         return isTrading && instrument.book().isMarketable(side == Side.BUY, price) ? RejectReason.WOULD_TRADE : NONE;
     }
 
-    static RejectReason checkOrderQuantity(long quantity, Instrument instrument) {
+    static RejectReason checkOrderQuantity(long quantity, Instrument instrument, boolean hasMinimum) {
         RejectReason reason = checkQuantity(quantity, instrument);
         if (reason != NONE) {
             return reason;
         }
-        if (quantity < instrument.definition().minQty()) {
+        if (hasMinimum && quantity < instrument.definition().minQty()) {
             return RejectReason.QUANTITY_BELOW_MINIMUM;
         }
         return quantity > instrument.definition().maxQty() ? RejectReason.QUANTITY_ABOVE_MAXIMUM : NONE;

@@ -53,6 +53,10 @@ public final class PostTradeEffects {
         return bookings;
     }
 
+    LinkedOrders links() {
+        return links;
+    }
+
     IdCounter tradeIds() {
         return tradeIds;
     }

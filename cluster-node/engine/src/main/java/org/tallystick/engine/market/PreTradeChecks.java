@@ -50,6 +50,7 @@ public final class PreTradeChecks {
     // What the check of money has made of the first order of a pair or bracket.
     private long firstPrice;
     private long firstQuantity;
+    private long statedPrice;
 
     PreTradeChecks(
             LiveOrders live, NewOrderRules newOrders, ReplaceRules replaces, PegPrices pegs, TraderBlocks blocks) {
@@ -103,6 +104,7 @@ public final class PreTradeChecks {
     /** Gives the first order of a message that has passed the limit and the quantity that the check of money left it. */
     private RejectReason adjust(NewOrder request, RejectReason reason) {
         if (reason == NONE) {
+            statedPrice = request.price;
             request.price = request.ordType == OrdType.MARKET ? firstPrice : request.price;
             request.quantity = firstQuantity;
         }
@@ -218,6 +220,27 @@ public final class PreTradeChecks {
         describe(way, standing, price, quantity);
         Refusal refusal = blocks.check(candidate);
         refusal = refusal == null ? askLast(instrument, NewOrder.ABSENT) : refusal;
+        return refusal == null ? null : refusal.cancel();
+    }
+
+    /** Whether the market order that has just passed on a cleared instrument got its limit from the funds check. */
+    boolean isLimitImplied() {
+        return statedPrice == NewOrder.ABSENT;
+    }
+
+    /** An order that has waited for an uncross without a limit is about to trade. Returns the reason to cancel it instead, or null. */
+    CancelReason auctionFill(int order, Instrument instrument, long price, long quantity) {
+        boolean isFunded = instrument.cleared() == null
+                || orders.price(order) != Instrument.NO_PRICE
+                || !instrument.isDerivative() && !orders.isBuy(order);
+        if (isFunded) {
+            return null;
+        }
+        describeLive(order, orders.sessionId(order));
+        describe(Way.ACTIVATED, Standing.ACTIVE, price, quantity);
+        candidate.order = Orders.NONE;
+        candidate.limit = price;
+        Refusal refusal = funds.checkAuctionFill(candidate, instrument.cleared());
         return refusal == null ? null : refusal.cancel();
     }
 

@@ -127,8 +127,11 @@ final class ReplaceRules {
             return reason;
         }
         long filled = orders.cumQty(order);
+        boolean hasMinimum = !live.isExit(order);
         if (request.quantityMeaning == QuantityMeaning.TOTAL) {
-            return request.quantity <= filled ? NONE : OrderRules.checkOrderQuantity(request.quantity, instrument);
+            return request.quantity <= filled
+                    ? NONE
+                    : OrderRules.checkOrderQuantity(request.quantity, instrument, hasMinimum);
         }
         if (request.assumedCumQty != NewOrder.ABSENT && request.assumedCumQty != filled) {
             return RejectReason.STALE_FILLED_QUANTITY;
@@ -136,7 +139,7 @@ final class ReplaceRules {
         if (request.quantity > Long.MAX_VALUE - filled) {
             return RejectReason.QUANTITY_OVERFLOW;
         }
-        return OrderRules.checkOrderQuantity(filled + request.quantity, instrument);
+        return OrderRules.checkOrderQuantity(filled + request.quantity, instrument, hasMinimum);
     }
 
     /** 0 or less where the replace ends the order. */
@@ -174,6 +177,8 @@ final class ReplaceRules {
             return Pegs.standingAt(newPrice);
         }
         Standing standing = terms.standing(order);
-        return standing == Standing.ELECTED && isNewStop(request, order) ? Standing.SLEEPING : standing;
+        return (standing == Standing.ELECTED || standing == Standing.AT_BAND) && isNewStop(request, order)
+                ? Standing.SLEEPING
+                : standing;
     }
 }

@@ -1,21 +1,19 @@
 package org.tallystick.engine.market;
 
 import org.agrona.collections.IntArrayList;
-import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.MarkKind;
-import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.OrderBook;
 import org.tallystick.engine.index.DueHeap;
 import org.tallystick.engine.index.IdSet;
 import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.ContractRules;
+import org.tallystick.engine.ledger.Funding;
 import org.tallystick.engine.ledger.Liquidations;
 import org.tallystick.engine.ledger.PriceGuard;
 import org.tallystick.engine.ledger.Settlement;
@@ -33,17 +31,16 @@ public final class SettlementCycles {
     private static final Problem NO_PERPETUAL = new Problem(RejectReason.UNSUPPORTED, "instrumentId");
 
     private final LiveOrders live;
-    private final DueHeap timedMarks;
     private final Settlement settlement;
     private final Liquidations liquidations;
     private final LinkedOrders links;
     private final DistressedOrders distressed;
-    private final FrequentRequests frequent;
+    private final LiquidationOrders liquidationOrders;
+    private final ReferencePrices references;
     private final TradingPhases phases;
     private final Calendars calendars;
     private final Cascades cascades;
     private final MarketEvents events;
-    private final NewOrder[] liquidationOrders = NewOrder.bySide();
     private final IntArrayList due = new IntArrayList();
     private final IdSet dueById = new IdSet();
     private final WorkBudget budget;
@@ -59,21 +56,25 @@ public final class SettlementCycles {
             TradingPhases phases,
             Calendars calendars,
             Cascades cascades,
-            LinkedOrders links,
+            PostTradeEffects effects,
             WorkBudget budget,
             MarketEvents events) {
         this.budget = budget;
-        this.links = links;
+        links = effects.links();
         this.live = live;
         this.distressed = distressed;
-        this.frequent = frequent;
         this.phases = phases;
         this.calendars = calendars;
         this.cascades = cascades;
         this.events = events;
-        timedMarks = live.ledger().timedMarks();
-        settlement = new Settlement(live.ledger(), events);
+        settlement = new Settlement(live.ledger(), events, effects.recent(), live::reportSession);
         liquidations = new Liquidations(live.ledger(), events, live.clock(), live::reportSession);
+        liquidationOrders = new LiquidationOrders(live, frequent, liquidations, budget);
+        references = new ReferencePrices(live.ledger(), events);
+    }
+
+    ReferencePrices references() {
+        return references;
     }
 
     /** Settlement cycles since the engine was created. Like {@link #liquidatedAccounts}, the count is not part of the state. */
@@ -102,47 +103,68 @@ public final class SettlementCycles {
         return instrument.isCall() && !instrument.cleared().keepsCover();
     }
 
-    /** The one rejection that changes the state: a price that jumps may be true, so the last one is no longer trusted. */
     private Problem give(Instrument instrument, OutsidePrice kind, long price) {
+        Problem problem = guard(instrument, kind, price);
+        if (problem == null) {
+            accept(instrument, kind, price);
+        }
+        return problem;
+    }
+
+    /** The one rejection that changes the state: a price that jumps may be true, so the last one is no longer trusted. */
+    Problem guard(Instrument instrument, OutsidePrice kind, long price) {
+        Problem problem = checkPrice(instrument, price);
+        if (problem != null || kind == OutsidePrice.FINAL && !live.ledger().isFair()) {
+            return problem;
+        }
         ClearedInstrument cleared = instrument.cleared();
-        Problem problem = accept(instrument, kind, price, cleared.guard().anchor);
-        if (problem != null && problem.reason() == RejectReason.PRICE_JUMP) {
-            cleared.guard().hold(kind, cleared.ticks(price));
+        long ticks = cleared.ticks(price);
+        problem = checkJump(
+                cleared, cleared.guard().anchor, kind == OutsidePrice.INDEX ? cleared.withBasis(ticks) : ticks);
+        if (problem != null) {
+            cleared.holdPrice(kind, ticks);
             events.priceHeld(cleared);
         }
         return problem;
     }
 
-    /** Applies a price near the one that the guard holds. */
-    public Problem confirm(Instrument instrument, long price) {
-        PriceGuard guard = instrument.cleared().guard();
-        return guard.isHolding()
-                ? accept(instrument, guard.heldKind, price, guard.held)
-                : Problem.of(RejectReason.NO_HELD_PRICE);
+    private static Problem checkJump(ClearedInstrument cleared, long fromTicks, long ticks) {
+        long furthest = cleared.guard().furthest(fromTicks, ticks);
+        return furthest == ticks ? null : new Problem(RejectReason.PRICE_JUMP, PRICE, cleared.price(furthest));
     }
 
-    private Problem accept(Instrument instrument, OutsidePrice kind, long price, long nearTicks) {
-        Problem problem = checkPrice(instrument, price);
-        if (problem != null) {
-            return problem;
-        }
+    /** Applies a price near the one that the guard holds. */
+    public Problem confirm(Instrument instrument, long price) {
         ClearedInstrument cleared = instrument.cleared();
-        long ticks = cleared.guard().furthest(nearTicks, cleared.ticks(price));
-        if (ticks != cleared.ticks(price)) {
-            return new Problem(RejectReason.PRICE_JUMP, PRICE, cleared.price(ticks));
+        PriceGuard guard = cleared.guard();
+        Problem problem = guard.isHolding() ? checkPrice(instrument, price) : Problem.of(RejectReason.NO_HELD_PRICE);
+        if (problem == null) {
+            problem = checkJump(cleared, guard.held, cleared.ticks(price));
         }
-        if (kind == OutsidePrice.MARK) {
+        if (problem == null) {
+            accept(instrument, guard.heldKind, price);
+        }
+        return problem;
+    }
+
+    private void accept(Instrument instrument, OutsidePrice kind, long price) {
+        ClearedInstrument cleared = instrument.cleared();
+        long ticks = cleared.ticks(price);
+        if (kind == OutsidePrice.FINAL) {
+            expireAt(instrument, price);
+        } else if (kind == OutsidePrice.MARK) {
             cleared.anchor(ticks);
-            runCycle(instrument, ticks, MarkKind.GIVEN, NewOrder.ABSENT);
-            return null;
+            references.onAnchor(instrument);
+            runCycle(instrument, ticks, MarkKind.GIVEN);
+        } else {
+            cleared.index(ticks);
+            events.indexSet(cleared);
+            references.onAnchor(instrument);
+            long mark = cleared.withinBand(cleared.prices().mark);
+            if (mark != cleared.prices().mark) {
+                runCycle(instrument, mark, MarkKind.INDEX);
+            }
         }
-        cleared.index(ticks);
-        events.indexSet(cleared);
-        long mark = cleared.withinBand(cleared.prices().mark);
-        if (mark != cleared.prices().mark) {
-            runCycle(instrument, mark, MarkKind.INDEX, NewOrder.ABSENT);
-        }
-        return null;
     }
 
     public Problem replaceTerms(Instrument instrument, MarginTerms terms) {
@@ -162,7 +184,7 @@ public final class SettlementCycles {
     void applyTerms(Instrument instrument) {
         ClearedInstrument cleared = instrument.cleared();
         if (cleared.hasMark()) {
-            runCycle(instrument, cleared.withinBand(cleared.prices().mark), MarkKind.TERMS, NewOrder.ABSENT);
+            runCycle(instrument, cleared.withinBand(cleared.prices().mark), MarkKind.TERMS);
         }
     }
 
@@ -183,7 +205,7 @@ public final class SettlementCycles {
         if (isMarked(instrument)) {
             long mark = instrument.cleared().prices().mark;
             instrument.cleared().anchor(mark);
-            runCycle(instrument, mark, MarkKind.UPGRADE, NewOrder.ABSENT);
+            runCycle(instrument, mark, MarkKind.UPGRADE);
         }
     }
 
@@ -203,11 +225,11 @@ public final class SettlementCycles {
         if (live.isBehind(instrument)) {
             return Problem.of(RejectReason.WORK_PENDING);
         }
-        runCycle(instrument, median(instrument), MarkKind.COMPUTED, NewOrder.ABSENT);
+        runCycle(instrument, median(instrument), MarkKind.COMPUTED);
         return null;
     }
 
-    static Problem checkPrice(Instrument instrument, long price) {
+    private static Problem checkPrice(Instrument instrument, long price) {
         RejectReason reason = instrument.checkPrice(price);
         if (reason == RejectReason.PRICE_OFF_TICK) {
             return new Problem(reason, PRICE, instrument.definition().tickSize());
@@ -227,24 +249,50 @@ public final class SettlementCycles {
         return cleared.withinBand(Math.max(Math.min(bid, ask), Math.min(Math.max(bid, ask), last)));
     }
 
-    void takeTimedMarks(long nowNs) {
-        if (!budget.mayTakeDue()) {
-            return;
+    /** Scheduled funding first, then timed mark prices. */
+    void takeDue(long nowNs) {
+        if (budget.mayTakeDue()) {
+            long begin = events.eventSeq();
+            takeFundings(nowNs, begin);
+            takeTimedMarks(nowNs, begin);
         }
-        findDueMarks(nowNs);
-        long begin = events.eventSeq();
+    }
+
+    private void takeFundings(long nowNs, long begin) {
+        findDue(live.ledger().scheduledFundings(), nowNs);
         for (int i = 0; i < due.size(); i++) {
             Instrument instrument = live.instruments().get(due.getInt(i));
-            if (!budget.mayTakeDue()
-                    || !budget.isWithinStep(begin)
+            Funding funding = instrument.cleared().funding();
+            if (mustWait(instrument, begin)) {
+                funding.enqueue();
+            } else {
+                long before = events.eventSeq();
+                settlement.beginFunding(instrument.cleared(), NewOrder.ABSENT, funding.nextNs());
+                finishCycle(instrument);
+                budget.onDue(before);
+            }
+        }
+    }
+
+    private boolean mustWait(Instrument instrument, long begin) {
+        return !budget.mayTakeDue()
+                || !budget.isWithinStep(begin)
+                || live.isMoneyHeld(instrument)
+                || instrument.hasDueOrders();
+    }
+
+    private void takeTimedMarks(long nowNs, long begin) {
+        findDue(live.ledger().timedMarks(), nowNs);
+        for (int i = 0; i < due.size(); i++) {
+            Instrument instrument = live.instruments().get(due.getInt(i));
+            if (mustWait(instrument, begin)
                     || live.isBehind(instrument)
-                    || instrument.phase() != TradingPhase.CONTINUOUS
-                    || live.isMoneyHeld(instrument)) {
+                    || instrument.phase() != TradingPhase.CONTINUOUS) {
                 instrument.cleared().scheduleMark();
                 continue;
             }
             long before = events.eventSeq();
-            runCycle(instrument, median(instrument), MarkKind.TIMED, NewOrder.ABSENT);
+            runCycle(instrument, median(instrument), MarkKind.TIMED);
             budget.onDue(before);
             // If the liquidation order has hit a price band, the orders must follow the new phase before a command sees
             // them.
@@ -255,15 +303,15 @@ public final class SettlementCycles {
     }
 
     /** By id. With a budget some may have to wait, so then those that have waited longest come first. */
-    private void findDueMarks(long nowNs) {
+    private void findDue(DueHeap schedule, long nowNs) {
         due.clear();
-        while (timedMarks.isDue(nowNs)) {
+        while (schedule.isDue(nowNs)) {
             if (budget.isInForce()) {
-                due.addInt(timedMarks.first());
+                due.addInt(schedule.first());
             } else {
-                dueById.add(timedMarks.first());
+                dueById.add(schedule.first());
             }
-            timedMarks.remove(timedMarks.first());
+            schedule.remove(schedule.first());
         }
         for (int id = dueById.next(0); id != 0; id = dueById.next(id)) {
             due.addInt(id);
@@ -291,13 +339,27 @@ public final class SettlementCycles {
         if (!cleared.hasMark() || rate == NewOrder.ABSENT && cleared.prices().index == ClearedInstrument.NO_TICKS) {
             return NO_PRICE;
         }
-        runCycle(instrument, cleared.prices().mark, MarkKind.FUNDING, rate);
+        boolean isGuarded = rate != NewOrder.ABSENT
+                && cleared.guard().maxJump != NewOrder.ABSENT
+                && live.ledger().isFair();
+        if (isGuarded && Math.abs(rate) > cleared.funding().highestRate()) {
+            return new Problem(
+                    RejectReason.PRICE_JUMP,
+                    "rate",
+                    Long.signum(rate) * cleared.funding().highestRate());
+        }
+        settlement.beginFunding(cleared, rate, NewOrder.ABSENT);
+        finishCycle(instrument);
         return null;
     }
 
-    private void runCycle(Instrument instrument, long ticks, MarkKind kind, long rate) {
+    private void runCycle(Instrument instrument, long ticks, MarkKind kind) {
+        settlement.begin(instrument.cleared(), ticks, kind);
+        finishCycle(instrument);
+    }
+
+    private void finishCycle(Instrument instrument) {
         ClearedInstrument cleared = instrument.cleared();
-        settlement.begin(cleared, ticks, kind, rate);
         settlement.settle(cleared);
         distressed.countLosses(instrument);
         liquidations.closeOut(cleared, distressed.closed, distressed.called);
@@ -308,7 +370,9 @@ public final class SettlementCycles {
             closeTakenOverPosition(instrument);
         }
         if (cleared.keepsCover()) {
+            liquidations.refund(cleared);
             links.followPositions();
+            live.ledger().collectDebts();
             instrument.touched();
         }
     }
@@ -317,7 +381,7 @@ public final class SettlementCycles {
         ClearedInstrument cleared = instrument.cleared();
         long limitTicks = liquidations.houseLimit(cleared);
         if (instrument.phase() == TradingPhase.CONTINUOUS && !instrument.hasDueOrders()) {
-            enterLiquidationOrder(instrument, limitTicks);
+            liquidationOrders.trade(instrument, limitTicks);
         }
         if (cleared.keepsCover()) {
             liquidations.deleverage(cleared, distressed.closed);
@@ -326,35 +390,24 @@ public final class SettlementCycles {
         }
     }
 
-    private void enterLiquidationOrder(Instrument instrument, long limitTicks) {
-        ClearedInstrument cleared = instrument.cleared();
-        boolean isBuy = cleared.house().lots(scratch).signum() < 0;
-        long lotSize = cleared.contract().units().lotSize();
-        NewOrder order = liquidationOrders[isBuy ? 0 : 1];
-        order.accountId = Contract.HOUSE;
-        order.instrumentId = instrument.id();
-        order.clOrdId = live.ids().next();
-        order.kind(OrdType.LIMIT, TimeInForce.IOC);
-        order.price = cleared.price(limitTicks);
-        order.quantity = Math.min(cleared.house().lots(scratch).abs().saturated(), Long.MAX_VALUE / lotSize) * lotSize;
-        frequent.enter(order, instrument);
-    }
-
     /** Settles a derivative at its final price, and closes it permanently. */
     public Problem expire(Instrument instrument, long price) {
-        Problem problem = checkPrice(instrument, price);
-        if (problem != null) {
-            return problem;
-        }
+        return give(instrument, OutsidePrice.FINAL, price);
+    }
+
+    /** The same for a price that has passed {@link #guard}. */
+    void expireAt(Instrument instrument, long price) {
         ClearedInstrument cleared = instrument.cleared();
         distressed.cancelAll(instrument);
-        settlement.begin(cleared, cleared.ticks(price), MarkKind.FINAL, NewOrder.ABSENT);
+        settlement.begin(cleared, cleared.ticks(price), MarkKind.FINAL);
         settlement.settle(cleared);
         settlement.expire(cleared);
+        if (live.ledger().isFair()) {
+            cleared.holdPrice(OutsidePrice.NULL_VAL, ClearedInstrument.NO_TICKS);
+        }
         count++;
         live.instruments().expired().add(instrument);
         close(instrument);
-        return null;
     }
 
     /** Closes an instrument without orders, so that no schedule opens it again. */

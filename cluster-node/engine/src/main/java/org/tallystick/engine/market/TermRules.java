@@ -195,7 +195,7 @@ final class TermRules {
                 terms.has(Term.STANDING) ? Standing.get((short) terms.get(Term.STANDING)) : Standing.NULL_VAL;
         boolean canStand = switch (standing) {
             case ACTIVE -> canRest;
-            case SLEEPING -> OrderRules.isStop(type);
+            case SLEEPING, AT_BAND -> OrderRules.isStop(type);
             case ELECTED, HELD -> OrderRules.isStop(type) || type == OrdType.LIMIT;
             case PARKED -> type == OrdType.PEGGED;
             case AWAITING_AUCTION -> OrderRules.isForOneAuction(state.timeInForce);

@@ -303,7 +303,9 @@ public final class TradingPhases {
             }
             boolean hasJoined = orders.terms().standing(order) != Standing.AWAITING_AUCTION;
             boolean belongs = !isUncrossed && OrderRules.isItsAuction(orders.timeInForce(order), instrument);
-            if (hasJoined && !belongs) {
+            if (hasJoined && !belongs && executions.bands().keep(instrument, order)) {
+                live.rest(instrument, order);
+            } else if (hasJoined && !belongs) {
                 cancellations.withdraw(order, CancelReason.AUCTION_REMAINDER);
             } else if (belongs && !hasJoined) {
                 live.leave(instrument, order);

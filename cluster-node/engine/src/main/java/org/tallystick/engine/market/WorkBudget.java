@@ -49,6 +49,10 @@ public final class WorkBudget {
     private long fillsBeforeUncross;
     private int payingAccount = NOBODY;
 
+    // Of the liquidation orders of the present settlement cycle.
+    private long liquidationFills;
+    private long liquidationUnits;
+
     // Of the peg or stop that the exchange is moving.
     private int turnOwner = NOBODY;
     private long turnBegin;
@@ -159,7 +163,10 @@ public final class WorkBudget {
 
     /** The resting orders that an aggressor may meet. */
     long fillLimit(int accountId) {
-        if (!isInForce || accountId == Contract.HOUSE) {
+        if (accountId == Contract.HOUSE) {
+            return maxFills - liquidationFills;
+        }
+        if (!isInForce) {
             return maxFills;
         }
         return turnOwner == NOBODY ? fillsLeft() : fillsOfTurn(turnOwner);
@@ -174,7 +181,7 @@ public final class WorkBudget {
             return unitsOfTurn(turnOwner);
         }
         if (accountId == Contract.HOUSE) {
-            return exchangeUnits();
+            return exchangeUnits() - liquidationUnits;
         }
         return allowanceLeft(debts.isEmpty() ? NOBODY : live.participantOfAccount(accountId)) + freeUnits() - freeUsed;
     }
@@ -192,6 +199,9 @@ public final class WorkBudget {
     /** An aggressor has met so many orders, with so many events, and its forecast has searched so many without a match. */
     void onMatched(int accountId, long met, long caused, long searched) {
         if (accountId == Contract.HOUSE) {
+            liquidationFills += met;
+            // The order itself has up to two events.
+            liquidationUnits += units(caused + 2, met);
             return;
         }
         fills += met;
@@ -264,6 +274,20 @@ public final class WorkBudget {
     /** The units of a liquidation order, and of the part of an uncross that one transaction makes. */
     private long exchangeUnits() {
         return isInForce ? allowance() : UNLIMITED;
+    }
+
+    /** All liquidation orders of a settlement cycle share one budget. */
+    void beginLiquidation() {
+        liquidationFills = 0;
+        liquidationUnits = 0;
+    }
+
+    long liquidationFills() {
+        return liquidationFills;
+    }
+
+    boolean mayLiquidateMore() {
+        return liquidationFills < maxFills && liquidationUnits < exchangeUnits();
     }
 
     /** An instrument's part of an uncross begins. */

@@ -4,6 +4,6 @@ package org.tallystick.engine.request;
 public final class EngineClock {
     public long nowNs;
 
-    /** When the first timed mark price is due. It is kept here because every transaction compares it. */
+    /** When the first timed mark price or scheduled funding is due. It is kept here because every transaction compares it. */
     public long firstMarkNs = Long.MAX_VALUE;
 }

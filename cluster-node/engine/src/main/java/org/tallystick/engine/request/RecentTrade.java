@@ -8,6 +8,9 @@ public final class RecentTrade {
     public boolean isBusted;
     public int instrumentId;
 
+    /** Whether one of its accounts has since left a loss unpaid in the instrument. */
+    public boolean isDefaulted;
+
     // The buy first, then the sell.
     public final long[] orderIds = new long[2];
     public final long[] clOrdIds = new long[2];

@@ -5,14 +5,17 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.snapshot.AssetRecordDecoder;
 import org.tallystick.codecs.snapshot.BalanceChunkDecoder;
 import org.tallystick.codecs.snapshot.ClearingRecordDecoder;
+import org.tallystick.codecs.snapshot.DebtRecordDecoder;
 import org.tallystick.codecs.snapshot.FeeRatesRecordDecoder;
 import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
 import org.tallystick.codecs.snapshot.PositionChunkDecoder;
 import org.tallystick.codecs.snapshot.PositionSessionChunkDecoder;
 import org.tallystick.codecs.snapshot.SafeguardsRecordDecoder;
+import org.tallystick.codecs.snapshot.SettlementTermsRecordDecoder;
 import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.SnapshotSink;
@@ -86,6 +89,10 @@ final class LedgerRecords implements SnapshotPart {
                 readPositions(new PositionChunkDecoder().wrapAndApplyHeader(from, offset, readHeader));
             case SafeguardsRecordDecoder.TEMPLATE_ID ->
                 readSafeguards(new SafeguardsRecordDecoder().wrapAndApplyHeader(from, offset, readHeader));
+            case SettlementTermsRecordDecoder.TEMPLATE_ID ->
+                readSettlementTerms(new SettlementTermsRecordDecoder().wrapAndApplyHeader(from, offset, readHeader));
+            case DebtRecordDecoder.TEMPLATE_ID ->
+                readDebt(new DebtRecordDecoder().wrapAndApplyHeader(from, offset, readHeader));
             case PositionSessionChunkDecoder.TEMPLATE_ID ->
                 readSessions(new PositionSessionChunkDecoder().wrapAndApplyHeader(from, offset, readHeader));
             case FeeRatesRecordDecoder.TEMPLATE_ID -> {
@@ -113,9 +120,12 @@ final class LedgerRecords implements SnapshotPart {
         prices.index = ticksOf(record.indexPrice());
         prices.lastTrade = ticksOf(record.lastPx());
         prices.lastCycleNs = record.lastRunTime();
-        prices.fundingSinceNs = record.fundingSince();
-        prices.premiumNs = record.premiumTime();
-        prices.premium.read(record.buffer(), record.offset() + ClearingRecordDecoder.premiumEncodingOffset());
+        instrument.funding().sinceNs = record.fundingSince();
+        instrument.funding().premiumNs = record.premiumTime();
+        instrument
+                .funding()
+                .premium
+                .read(record.buffer(), record.offset() + ClearingRecordDecoder.premiumEncodingOffset());
         prices.isExpired = record.expired() != 0;
         require(
                 instrument.isDerivative() || record.pool() == 0 && !instrument.hasMark(),
@@ -137,7 +147,7 @@ final class LedgerRecords implements SnapshotPart {
         budget.spent = record.spent();
         budget.day = record.spentDay();
         instrument
-                .prices()
+                .funding()
                 .bookPremium
                 .read(record.buffer(), record.offset() + SafeguardsRecordDecoder.bookPremiumEncodingOffset());
         require(
@@ -149,6 +159,35 @@ final class LedgerRecords implements SnapshotPart {
                         && instrument.house().lots().signum() == 0,
                 "safeguards of instrument",
                 instrument.id());
+    }
+
+    private void readSettlementTerms(SettlementTermsRecordDecoder record) {
+        require(
+                instrument != null && instrument.keepsCover() && ledger.isFair(),
+                "place of record",
+                record.sbeTemplateId());
+        SettlementTerms terms = new SettlementTerms(
+                record.liquidationFeePpm(), record.fundingPeriodMs(), record.fundingIntervalMs(), record.basisPpm());
+        boolean canBeScheduled = terms.fundingIntervalMs() > 0 && instrument.isProtected() && instrument.hasMark();
+        require(
+                terms.isValid(instrument.isPerpetual())
+                        && (record.nextFundingTime() == NewOrder.ABSENT
+                                || canBeScheduled && record.nextFundingTime() > 0),
+                "settlement terms of instrument",
+                instrument.id());
+        instrument.restoreTerms(terms);
+        instrument.funding().restore(record.nextFundingTime(), record.nextFundingRate());
+    }
+
+    private void readDebt(DebtRecordDecoder record) {
+        require(
+                asset != null
+                        && asset.balances().get(record.accountId()) != null
+                        && record.debt() > 0
+                        && ledger.isFair(),
+                "debt of account",
+                record.accountId());
+        ledger.debts().restore(asset, record.accountId(), record.instrumentId(), record.debt());
     }
 
     private void readSessions(PositionSessionChunkDecoder chunk) {

@@ -15,19 +15,23 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.IntArrayQueue;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.snapshot.AssetRecordEncoder;
 import org.tallystick.codecs.snapshot.BalanceChunkEncoder;
 import org.tallystick.codecs.snapshot.ClearingRecordEncoder;
+import org.tallystick.codecs.snapshot.DebtRecordEncoder;
 import org.tallystick.codecs.snapshot.FeeRatesRecordEncoder;
 import org.tallystick.codecs.snapshot.MessageHeaderEncoder;
 import org.tallystick.codecs.snapshot.PositionChunkEncoder;
 import org.tallystick.codecs.snapshot.PositionSessionChunkEncoder;
 import org.tallystick.codecs.snapshot.SafeguardsRecordEncoder;
+import org.tallystick.codecs.snapshot.SettlementTermsRecordEncoder;
 import org.tallystick.engine.SnapshotSink;
 import org.tallystick.engine.TradingVenue;
 import org.tallystick.engine.ledger.Asset;
 import org.tallystick.engine.ledger.Balances;
 import org.tallystick.engine.ledger.ClearedInstrument;
+import org.tallystick.engine.ledger.Debts;
 import org.tallystick.engine.ledger.ExactTable;
 import org.tallystick.engine.ledger.FeeRates;
 import org.tallystick.engine.ledger.Ledger;
@@ -44,6 +48,8 @@ final class LedgerWriter {
     private final Ledger ledger;
     private final ExactTable.Copy balances;
     private final ExactTable.Copy positions;
+    private final ExactTable.Copy debts;
+    private final DebtRecordEncoder debtRecord = new DebtRecordEncoder();
     private final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final BalanceChunkEncoder balanceChunk = new BalanceChunkEncoder();
@@ -62,15 +68,17 @@ final class LedgerWriter {
         ledger = venue.exchange().clearing().ledger();
         balances = ledger.balances().copy(copier);
         positions = ledger.positions().copy(copier);
+        debts = ledger.debts().copy(copier);
     }
 
     /** {@code keeper} gets the writers of all records that are read from the engine, and not from the copies. */
     Remainder records(Function<Consumer<SnapshotSink>, Remainder> keeper) {
         List<Remainder> parts = new ArrayList<>();
-        parts.add(sink -> balances.sort() || positions.sort());
+        parts.add(sink -> balances.sort() || positions.sort() || debts.sort());
         for (Asset each : ledger.assets().values()) {
             parts.add(keeper.apply(sink -> writeAsset(each, sink)));
             parts.add(sink -> writeBalances(each.id(), sink));
+            parts.add(sink -> writeDebt(each.id(), sink));
         }
         for (ClearedInstrument each : ledger.instruments().values()) {
             boolean keepsCover = each.keepsCover();
@@ -118,6 +126,21 @@ final class LedgerWriter {
         return next != NONE;
     }
 
+    /** False after the last. */
+    private boolean writeDebt(int assetId, SnapshotSink sink) {
+        int next = debts.next(assetId);
+        if (next != NONE) {
+            SnapshotParts.emit(
+                    debtRecord
+                            .wrapAndApplyHeader(buffer, 0, header)
+                            .accountId(debts.accountId(next))
+                            .instrumentId((int) debts.cell(next, Debts.CREDITOR))
+                            .debt(debts.cell(next, Debts.AMOUNT)),
+                    sink);
+        }
+        return next != NONE;
+    }
+
     private boolean isChunkComplete(int lastRead) {
         return lastRead == NONE ? !rows.isEmpty() : rows.size() == ENTRIES_PER_CHUNK;
     }
@@ -131,11 +154,11 @@ final class LedgerWriter {
                 .indexPrice(of.price(prices.index))
                 .lastPx(of.price(prices.lastTrade))
                 .lastRunTime(prices.lastCycleNs)
-                .fundingSince(prices.fundingSinceNs)
-                .premiumTime(prices.premiumNs)
+                .fundingSince(of.funding().sinceNs)
+                .premiumTime(of.funding().premiumNs)
                 .pool(of.pool().cash())
                 .expired((short) (prices.isExpired ? 1 : 0));
-        prices.premium.write(buffer, record.offset() + ClearingRecordEncoder.premiumEncodingOffset());
+        of.funding().premium.write(buffer, record.offset() + ClearingRecordEncoder.premiumEncodingOffset());
         record.limit(of.contract().terms().write(record.clearing(), record.limit()));
         SnapshotParts.emit(record, sink);
     }
@@ -179,8 +202,21 @@ final class LedgerWriter {
                 .budget(of.budget().amount)
                 .spent(of.budget().spent)
                 .spentDay(of.budget().day);
-        of.prices().bookPremium.write(buffer, record.offset() + SafeguardsRecordEncoder.bookPremiumEncodingOffset());
+        of.funding().bookPremium.write(buffer, record.offset() + SafeguardsRecordEncoder.bookPremiumEncodingOffset());
         SnapshotParts.emit(record, sink);
+        if (ledger.isFair()) {
+            SettlementTerms terms = of.settlementTerms();
+            SnapshotParts.emit(
+                    new SettlementTermsRecordEncoder()
+                            .wrapAndApplyHeader(buffer, 0, header)
+                            .liquidationFeePpm(terms.liquidationFeePpm())
+                            .fundingPeriodMs(terms.fundingPeriodMs())
+                            .fundingIntervalMs(terms.fundingIntervalMs())
+                            .basisPpm(terms.basisPpm())
+                            .nextFundingTime(of.funding().nextNs())
+                            .nextFundingRate(of.funding().nextRate()),
+                    sink);
+        }
     }
 
     private boolean writeSessions(SnapshotSink sink) {

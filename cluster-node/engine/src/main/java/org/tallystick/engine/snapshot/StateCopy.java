@@ -98,6 +98,7 @@ public final class StateCopy implements OrderSource, AutoCloseable {
                 + venue.exchange().effects().recent().copyLength()
                 + ledger.balances().copyLength()
                 + ledger.positions().copyLength()
+                + ledger.debts().copyLength()
                 + entities * ENTITY_LENGTH
                 + venue.sessions().budget().bytes() * 5 / 4;
     }

@@ -7,6 +7,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.MutableInteger;
+import org.tallystick.codecs.snapshot.DefaultedTradesRecordDecoder;
+import org.tallystick.codecs.snapshot.DefaultedTradesRecordEncoder;
 import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
 import org.tallystick.codecs.snapshot.MessageHeaderEncoder;
 import org.tallystick.codecs.snapshot.TradeChunkDecoder;
@@ -20,7 +22,7 @@ import org.tallystick.engine.request.RecentTrade;
 
 /** The trades that can be busted, oldest first. There are many, so the pause only copies their table. */
 final class TradeRecords implements SnapshotPart {
-    private static final int TRADES_PER_CHUNK = 64;
+    private static final int TRADES_PER_CHUNK = Long.SIZE;
 
     private final TradingVenue venue;
     private final RecentTrades recent;
@@ -28,6 +30,7 @@ final class TradeRecords implements SnapshotPart {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final TradeChunkEncoder chunk = new TradeChunkEncoder();
     private final RecentTrade trade = new RecentTrade();
+    private long firstOfChunk;
 
     TradeRecords(TradingVenue venue) {
         this.venue = venue;
@@ -66,7 +69,9 @@ final class TradeRecords implements SnapshotPart {
     private void write(Predicate<RecentTrade> cursor, SnapshotSink sink) {
         TradeChunkEncoder.TradesEncoder group =
                 chunk.wrapAndApplyHeader(buffer, 0, header).tradesCount(TRADES_PER_CHUNK);
+        long defaulted = 0;
         for (int i = 0; i < TRADES_PER_CHUNK && cursor.test(trade); i++) {
+            defaulted |= trade.isDefaulted ? 1L << i : 0;
             chunk.firstTradeId(trade.tradeId - i);
             group.next()
                     .price(trade.price)
@@ -86,15 +91,39 @@ final class TradeRecords implements SnapshotPart {
         if (group.resetCountToIndex() > 0) {
             SnapshotParts.emit(chunk, sink);
         }
+        if (defaulted != 0) {
+            SnapshotParts.emit(
+                    new DefaultedTradesRecordEncoder()
+                            .wrapAndApplyHeader(buffer, 0, header)
+                            .tradeBits(defaulted),
+                    sink);
+        }
+    }
+
+    private void readDefaulted(long bits) {
+        for (long left = bits; left != 0; left &= left - 1) {
+            long number = firstOfChunk + Long.numberOfTrailingZeros(left);
+            if (number >= trade.tradeId) {
+                throw new SnapshotException("bad defaulted trade " + number);
+            }
+            recent.markDefaulted(number);
+        }
     }
 
     @Override
     public boolean read(int templateId, DirectBuffer from, int offset, int length) {
+        if (templateId == DefaultedTradesRecordDecoder.TEMPLATE_ID) {
+            readDefaulted(new DefaultedTradesRecordDecoder()
+                    .wrapAndApplyHeader(from, offset, new MessageHeaderDecoder())
+                    .tradeBits());
+            return true;
+        }
         if (templateId != TradeChunkDecoder.TEMPLATE_ID) {
             return false;
         }
         TradeChunkDecoder record = new TradeChunkDecoder().wrapAndApplyHeader(from, offset, new MessageHeaderDecoder());
-        trade.tradeId = record.firstTradeId();
+        firstOfChunk = record.firstTradeId();
+        trade.tradeId = firstOfChunk;
         recent.skipTo(trade.tradeId);
         for (TradeChunkDecoder.TradesDecoder each : record.trades()) {
             trade.price = each.price();

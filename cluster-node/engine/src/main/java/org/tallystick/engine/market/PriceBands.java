@@ -1,0 +1,141 @@
+package org.tallystick.engine.market;
+
+import org.tallystick.codecs.PriceProtection;
+import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.PhaseReason;
+import org.tallystick.codecs.types.RestateReason;
+import org.tallystick.codecs.types.Standing;
+import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.engine.book.BookSide;
+import org.tallystick.engine.book.Orders;
+
+/** How far the price bands let an aggressor trade, and what becomes of it there. */
+final class PriceBands {
+    private final LiveOrders live;
+    private final Orders orders;
+    private final PreTradeChecks checks;
+    private final Timetable timetable;
+    private final MarketEvents events;
+    private long auctions;
+
+    PriceBands(LiveOrders live, PreTradeChecks checks, Timetable timetable, MarketEvents events) {
+        this.live = live;
+        this.checks = checks;
+        this.timetable = timetable;
+        this.events = events;
+        orders = live.orders();
+    }
+
+    /** The volatility auctions that it has started. */
+    long auctions() {
+        return auctions;
+    }
+
+    /** The worst price at which an aggressor with this limit may trade within the bands; {@link Instrument#NO_PRICE} for none. */
+    long furthestPrice(Instrument instrument, int taker, long limit) {
+        boolean buy = orders.isBuy(taker);
+        PriceProtection protection = instrument.protection();
+        BookSide opposite = instrument.book().side(!buy);
+        if (!protection.settings().hasBand() || !opposite.isReachedBy(limit)) {
+            return limit;
+        }
+        long best = opposite.bestPrice();
+        boolean hasReference = protection.reference() != PriceProtection.ABSENT;
+        long lower = hasReference ? protection.band(false) : protection.bandAround(best, false);
+        long upper = hasReference ? protection.band(true) : protection.bandAround(best, true);
+        // Where the best price is beyond the other edge, the aggressor may not even trade there. A liquidation may, or
+        // one
+        // forgotten order would have traders deleveraged beside a deep book.
+        if ((buy ? best < lower : best > upper) && !isLiquidation(taker)) {
+            return Instrument.NO_PRICE;
+        }
+        return buy ? Math.min(limit, upper) : Math.max(limit, lower);
+    }
+
+    private boolean isLiquidation(int order) {
+        return orders.accountId(order) == Contract.HOUSE && live.ledger().isFair();
+    }
+
+    /** Returns why the rest of the taker ends, or null where it joins the auction or waits. Pegs follow when it is settled. */
+    CancelReason stop(Instrument instrument, int taker) {
+        if (!instrument.hasVolatilityAuctions() || isLiquidation(taker)) {
+            return keep(instrument, taker) ? null : CancelReason.PRICE_BAND;
+        }
+        long price = instrument.book().side(!orders.isBuy(taker)).bestPrice();
+        instrument.interrupt(TradingPhase.VOLATILITY_AUCTION);
+        auctions++;
+        events.phaseChanged(instrument, TradingPhase.CONTINUOUS, PhaseReason.PRICE_BAND, price);
+        timetable.timeAuction(instrument, instrument.settings().auctionSeconds());
+        timetable.update(instrument);
+        if (!orders.isImmediate(taker)) {
+            return null;
+        }
+        if (OrderRules.isImmediate(orders.timeInForce(taker))
+                || keepsLimit(taker)
+                || instrument.lastPrice() == Instrument.NO_PRICE) {
+            return CancelReason.PRICE_BAND;
+        }
+        live.changeList(taker, Standing.IN_AUCTION);
+        restate(instrument, taker, RestateReason.ACTIVATED);
+        return null;
+    }
+
+    /** The same for a market order that has run out of prices. */
+    CancelReason onMarketRemainder(Instrument instrument, int taker) {
+        return instrument.settings().hasBand() && keep(instrument, taker) ? null : CancelReason.MARKET_REMAINDER;
+    }
+
+    /** Of a market order. A stop or a reduce-only order drops the limit that the funds check gave it. */
+    private boolean keepsLimit(int order) {
+        boolean dropsLimit = OrderRules.isStop(orders.ordType(order))
+                ? live.ledger().keepsStops()
+                : live.isExit(order) && checks.isLimitImplied();
+        return orders.price(order) != Instrument.NO_PRICE && !dropsLimit;
+    }
+
+    /** Lets the rest of a reduce-only stop wait for a price within the bands; the caller rests it. False for any other order. */
+    boolean keep(Instrument instrument, int order) {
+        if (!live.isExit(order)
+                || !OrderRules.isStop(orders.ordType(order))
+                || OrderRules.isImmediate(orders.timeInForce(order))) {
+            return false;
+        }
+        live.leave(instrument, order);
+        if (orders.terms().standing(order) == Standing.IN_AUCTION) {
+            live.changeList(order, Standing.AT_BAND);
+        } else {
+            orders.terms().standing(order, Standing.AT_BAND);
+        }
+        restate(instrument, order, RestateReason.PRICE_BAND);
+        return true;
+    }
+
+    private void restate(Instrument instrument, int order, RestateReason reason) {
+        long open = orders.leavesQty(order);
+        if (!OrderRules.hasLimit(orders.ordType(order))) {
+            orders.reprice(order, Instrument.NO_PRICE, open);
+        }
+        live.limits().changed(order, open);
+        events.orderRestated(order, open, reason);
+        live.recount(instrument, order);
+    }
+
+    /** The first waiting stop that can now trade or start an auction, buys first; or {@link Orders#NONE}. */
+    int firstReleased(Instrument instrument) {
+        int buy = firstReleased(instrument, true);
+        return buy == Orders.NONE ? firstReleased(instrument, false) : buy;
+    }
+
+    private int firstReleased(Instrument instrument, boolean buy) {
+        int order = instrument.special().waiting.firstAtBand(buy);
+        BookSide opposite = instrument.book().side(!buy);
+        if (order == Orders.NONE || opposite.isEmpty()) {
+            return Orders.NONE;
+        }
+        boolean isFree = instrument.protection() == null
+                || instrument.hasVolatilityAuctions()
+                || furthestPrice(instrument, order, opposite.bestPrice()) == opposite.bestPrice();
+        return isFree ? order : Orders.NONE;
+    }
+}
