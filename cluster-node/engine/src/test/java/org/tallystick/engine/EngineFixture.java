@@ -42,6 +42,7 @@ import org.tallystick.codecs.entry.ParticipantDefinitionEncoder;
 import org.tallystick.codecs.entry.RequestKeyEncoder;
 import org.tallystick.codecs.entry.RequestNumberEncoder;
 import org.tallystick.codecs.entry.RetransmitRequestEncoder;
+import org.tallystick.codecs.entry.RulesUpgradeEncoder;
 import org.tallystick.codecs.entry.SequenceEncoder;
 import org.tallystick.codecs.entry.SequenceFillEncoder;
 import org.tallystick.codecs.entry.SessionMemoEncoder;
@@ -204,6 +205,14 @@ final class EngineFixture {
         long now = timeNs;
         log.add(engine -> engine.onNewTerm(now, at));
         return this;
+    }
+
+    EngineFixture upgrade(long connectionId, int version) {
+        byte[] bytes = new byte[MessageHeaderEncoder.ENCODED_LENGTH + RulesUpgradeEncoder.BLOCK_LENGTH];
+        new RulesUpgradeEncoder()
+                .wrapAndApplyHeader(new UnsafeBuffer(bytes), 0, new MessageHeaderEncoder())
+                .rulesVersion(version);
+        return raw(connectionId, bytes);
     }
 
     EngineFixture timer() {

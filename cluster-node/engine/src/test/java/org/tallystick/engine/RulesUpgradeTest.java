@@ -5,12 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.NodePrincipal;
-import org.tallystick.codecs.entry.MessageHeaderEncoder;
-import org.tallystick.codecs.entry.RulesUpgradeEncoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
@@ -60,10 +57,10 @@ class RulesUpgradeTest {
         stateAll();
         log.order(2, 1, 2, Side.BUY, 1000, 1, TimeInForce.GTC);
         assertTrue(scenario.reports(1).contains("ExecutionReport TRADE"));
-        upgrade(EngineFixture.CONNECTION, 2);
+        log.upgrade(EngineFixture.CONNECTION, 2);
         log.order(2, 1, 3, Side.BUY, 1000, 1, TimeInForce.GTC);
         assertEquals(List.of("ExecutionReport NEW", "ExecutionReport CANCELED SELF_TRADE"), scenario.reports(1));
-        upgrade(EngineFixture.CONNECTION, 2);
+        log.upgrade(EngineFixture.CONNECTION, 2);
         log.hash().block();
         long stateHash = scenario.stateHash();
 
@@ -79,7 +76,7 @@ class RulesUpgradeTest {
 
     /** The event is the one that an older release makes of the same bytes. */
     private void assertRefused(long connectionId, int version, String reason) {
-        upgrade(connectionId, version);
+        log.upgrade(connectionId, version);
         assertEquals(List.of("MessageRefused UNKNOWN_TEMPLATE"), scenario.events());
         assertEquals(List.of("MessageReject " + reason), scenario.replies());
         assertEquals(1, scenario.engine.venue().genesis().rulesVersion());
@@ -93,13 +90,5 @@ class RulesUpgradeTest {
 
     private void state(int member, int version) {
         log.connect(FIRST_MEMBER + member, new NodePrincipal.KnownRules(member, 3, version).principal());
-    }
-
-    private void upgrade(long connectionId, int version) {
-        byte[] bytes = new byte[MessageHeaderEncoder.ENCODED_LENGTH + RulesUpgradeEncoder.BLOCK_LENGTH];
-        new RulesUpgradeEncoder()
-                .wrapAndApplyHeader(new UnsafeBuffer(bytes), 0, new MessageHeaderEncoder())
-                .rulesVersion(version);
-        log.raw(connectionId, bytes);
     }
 }

@@ -11,9 +11,6 @@ public final class Asset {
     final Balance settlement;
     final DoubtfulPrices doubtfulPrices;
 
-    /** Rows of {@link Debts}, by account id. */
-    final RowIndex debts = new RowIndex();
-
     /** The same as {@link #pools}, for a walk that allocates nothing. */
     Balance[] poolList = {};
 

@@ -20,8 +20,11 @@ public final class Balances extends ExactTable {
     static final int UNSETTLED_LOSSES = 7;
     static final int MAINTENANCES = 8;
 
-    /** Another balance of the same account. */
-    private static final int NEXT = 9;
+    /** What it owes an insurance fund. That stops growing at 2^63 - 1, which is more than any account can have. */
+    public static final int DEBT = 9;
+
+    /** Another balance of the same account, and in the high half the derivative whose fund it owes, or 0. */
+    private static final int NEXT = 10;
 
     /** Bytes of one balance. */
     public static final int ROW_LENGTH = (NEXT + 1) * Long.BYTES;
@@ -32,8 +35,11 @@ public final class Balances extends ExactTable {
     /** Flag: empty balances of its account wait for the end of its hold. */
     static final long AWAITED = NOTED << 1;
 
-    /** Flag: it has a row in {@link Debts}. */
+    /** Flag: it has a debt. */
     static final long INDEBTED = AWAITED << 1;
+
+    /** Flag: {@link Debts} will look at it. */
+    static final long QUEUED = INDEBTED << 1;
 
     private static final long ONE_USER = 1L << Integer.SIZE;
 
@@ -138,7 +144,31 @@ public final class Balances extends ExactTable {
     }
 
     void link(int balance, int next) {
-        cells[balance + NEXT] = next;
+        cells[balance + NEXT] += next - next(balance);
+    }
+
+    long debt(int balance) {
+        return cells[balance + DEBT];
+    }
+
+    /** {@link Owner#NO_ID} for the common fund. */
+    int creditor(int balance) {
+        return creditorIn(cells[balance + NEXT]);
+    }
+
+    public static int creditor(Copy table, int balance) {
+        return creditorIn(table.cell(balance, NEXT));
+    }
+
+    private static int creditorIn(long cell) {
+        int id = (int) (cell >> Integer.SIZE);
+        return id == 0 ? Owner.NO_ID : id;
+    }
+
+    void owe(int balance, int creditor, long debt) {
+        cells[balance + DEBT] = debt;
+        cells[balance + NEXT] = (long) Math.max(0, creditor) << Integer.SIZE | next(balance);
+        flag(balance, INDEBTED, debt > 0);
     }
 
     boolean isEmpty(int balance) {

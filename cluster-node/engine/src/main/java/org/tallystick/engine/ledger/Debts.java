@@ -6,31 +6,18 @@ import org.tallystick.engine.index.LongHeap;
 import org.tallystick.engine.request.NewOrder;
 import org.tallystick.engine.request.Owner;
 
-/** A row for each balance that owes an insurance fund for losses that it left unpaid. */
-public final class Debts extends ExactTable {
-    /** It stops growing at 2^63 - 1, which is more than any account can have. */
-    public static final int AMOUNT = 1;
-
-    /** The derivative whose fund is owed; {@link Owner#NO_ID} for the common fund. */
-    public static final int CREDITOR = 2;
-
-    /** 1 while it is queued for collection. */
-    private static final int QUEUED = 3;
-
-    /** Bytes of one debt. */
-    public static final int ROW_LENGTH = (QUEUED + 1) * Long.BYTES;
-
+/** Books and collects what accounts owe the insurance funds for losses that they left unpaid. */
+public final class Debts {
     private final Ledger ledger;
     private final AccountBalances accounts;
     private final Balances balances;
     private final LedgerEvents events;
     private final LedgerEvents.Cause cause = new LedgerEvents.Cause();
 
-    /** Rows of balances, by asset and account. */
+    /** The indebted balances that have changed, by asset and account. */
     private final LongHeap queue;
 
     Debts(Ledger ledger, AccountBalances accounts, LedgerEvents events) {
-        super(QUEUED + 1);
         this.ledger = ledger;
         this.accounts = accounts;
         this.events = events;
@@ -41,37 +28,32 @@ public final class Debts extends ExactTable {
 
     /** 0 if the account owes nothing. */
     public long of(Asset asset, int accountId) {
-        return cells[asset.debts.row(accountId) + AMOUNT];
+        return balances.debt(asset.balances().row(accountId));
     }
 
-    /** An account that owes for several derivatives owes the common fund, which backs them all. So it needs only one row. */
+    /** An account that owes for several derivatives owes the common fund, which backs them all. So a debt takes no extra memory. */
     void add(ClearedInstrument instrument, int accountId, long unpaid) {
-        Asset asset = instrument.quote();
-        long before = of(asset, accountId);
-        int creditor = before == 0 || cells[asset.debts.row(accountId) + CREDITOR] == instrument.id()
-                ? instrument.id()
-                : Owner.NO_ID;
-        restore(asset, accountId, creditor, before + Math.min(unpaid, Long.MAX_VALUE - before));
-        events.debtChanged(asset.id(), accountId, creditor, of(asset, accountId), DebtCause.UNPAID);
-        accounts.changed(asset.balances().row(accountId));
+        int balance = instrument.quote().balances().row(accountId);
+        long before = balances.debt(balance);
+        int creditor = before == 0 || balances.creditor(balance) == instrument.id() ? instrument.id() : Owner.NO_ID;
+        set(balance, creditor, before + Math.min(unpaid, Long.MAX_VALUE - before), DebtCause.UNPAID);
+        accounts.changed(balance);
     }
 
-    /** Sets the debt of an account that has a balance, without an event. */
+    private void set(int balance, int creditor, long amount, DebtCause why) {
+        balances.owe(balance, creditor, amount);
+        events.debtChanged(balances.assetId(balance), balances.accountId(balance), creditor, amount, why);
+    }
+
+    /** Restores a debt from a snapshot, after the account's balance. */
     public void restore(Asset asset, int accountId, int creditor, long amount) {
-        if (!asset.debts.has(accountId)) {
-            asset.debts.add(accountId, allocate(asset.id(), accountId));
-            balances.flag(asset.balances().row(accountId), Balances.INDEBTED, true);
-        }
-        int debt = asset.debts.row(accountId);
-        cells[debt + AMOUNT] = amount;
-        cells[debt + CREDITOR] = creditor;
+        balances.owe(asset.balances().row(accountId), creditor, amount);
     }
 
     /** An indebted balance may have more available, or nothing left. */
     void changed(int balance) {
-        int debt = accounts.assetOf(balance).debts.row(balances.accountId(balance));
-        if (cells[debt + QUEUED] == 0) {
-            cells[debt + QUEUED] = 1;
+        if (!balances.is(balance, Balances.QUEUED)) {
+            balances.flag(balance, Balances.QUEUED, true);
             queue.add(balance);
         }
     }
@@ -83,33 +65,26 @@ public final class Debts extends ExactTable {
     }
 
     private void collect(int balance) {
-        Asset asset = accounts.assetOf(balance);
-        int accountId = balances.accountId(balance);
-        int debt = asset.debts.row(accountId);
-        long paid = Math.min(cells[debt + AMOUNT], balances.free(balance));
+        long paid = Math.min(balances.debt(balance), balances.free(balance));
         if (paid > 0) {
-            int creditor = creditorOf(debt);
+            Asset asset = accounts.assetOf(balance);
+            int creditor = creditorOf(balance);
             Balance fund =
                     creditor == Owner.NO_ID ? asset.commonPool() : asset.pools().get(creditor);
-            cells[debt + AMOUNT] -= paid;
             ledger.transfer(balance, fund.row, paid, TransferKind.DEBT, cause.set(creditor, NewOrder.ABSENT));
-            events.debtChanged(asset.id(), accountId, creditor, cells[debt + AMOUNT], DebtCause.REPAID);
+            set(balance, creditor, balances.debt(balance) - paid, DebtCause.REPAID);
         }
-        if (cells[debt + AMOUNT] > 0 && balances.isEmpty(balance)) {
-            cells[debt + AMOUNT] = 0;
-            events.debtChanged(asset.id(), accountId, creditorOf(debt), 0, DebtCause.WRITTEN_OFF);
+        if (balances.debt(balance) > 0 && balances.isEmpty(balance)) {
+            set(balance, creditorOf(balance), 0, DebtCause.WRITTEN_OFF);
         }
-        cells[debt + QUEUED] = 0;
-        if (cells[debt + AMOUNT] == 0) {
-            balances.flag(balance, Balances.INDEBTED, false);
-            asset.debts.remove(accountId);
-            remove(debt);
-        }
+        balances.flag(balance, Balances.QUEUED, false);
     }
 
     /** The fund of an expired derivative is part of the common one. */
-    private int creditorOf(int debt) {
-        ClearedInstrument creditor = ledger.instruments().get((int) cells[debt + CREDITOR]);
-        return creditor == null || creditor.prices().isExpired ? Owner.NO_ID : creditor.id();
+    private int creditorOf(int balance) {
+        int id = balances.creditor(balance);
+        ClearedInstrument creditor =
+                id == Owner.NO_ID ? null : ledger.instruments().get(id);
+        return creditor == null || creditor.prices().isExpired ? Owner.NO_ID : id;
     }
 }

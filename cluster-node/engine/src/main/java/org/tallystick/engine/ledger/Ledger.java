@@ -254,10 +254,7 @@ public final class Ledger {
         if (ofAccounts.firstOf(accountId) != NONE) {
             ofAccounts.endEmpty(accountId);
         }
-        for (Asset each : assets.values()) {
-            each.balances().retire(accountId);
-            each.debts.retire(accountId);
-        }
+        assets.values().forEach(asset -> asset.balances().retire(accountId));
         for (ClearedInstrument each : instruments.values()) {
             each.positions().retire(accountId);
             each.holdings.retire(participants.applyAsInt(accountId));

@@ -31,7 +31,6 @@ import org.tallystick.engine.TradingVenue;
 import org.tallystick.engine.ledger.Asset;
 import org.tallystick.engine.ledger.Balances;
 import org.tallystick.engine.ledger.ClearedInstrument;
-import org.tallystick.engine.ledger.Debts;
 import org.tallystick.engine.ledger.ExactTable;
 import org.tallystick.engine.ledger.FeeRates;
 import org.tallystick.engine.ledger.Ledger;
@@ -48,7 +47,6 @@ final class LedgerWriter {
     private final Ledger ledger;
     private final ExactTable.Copy balances;
     private final ExactTable.Copy positions;
-    private final ExactTable.Copy debts;
     private final DebtRecordEncoder debtRecord = new DebtRecordEncoder();
     private final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -60,6 +58,9 @@ final class LedgerWriter {
     /** The rows of the next chunk. */
     private final IntArrayQueue rows = new IntArrayQueue();
 
+    /** The balances of the present asset whose debts are still to be written. */
+    private final IntArrayQueue withDebt = new IntArrayQueue();
+
     /** The positions of the present instrument whose sessions are still to be written. */
     private final IntArrayQueue withSession = new IntArrayQueue();
 
@@ -68,17 +69,16 @@ final class LedgerWriter {
         ledger = venue.exchange().clearing().ledger();
         balances = ledger.balances().copy(copier);
         positions = ledger.positions().copy(copier);
-        debts = ledger.debts().copy(copier);
     }
 
     /** {@code keeper} gets the writers of all records that are read from the engine, and not from the copies. */
     Remainder records(Function<Consumer<SnapshotSink>, Remainder> keeper) {
         List<Remainder> parts = new ArrayList<>();
-        parts.add(sink -> balances.sort() || positions.sort() || debts.sort());
+        parts.add(sink -> balances.sort() || positions.sort());
         for (Asset each : ledger.assets().values()) {
             parts.add(keeper.apply(sink -> writeAsset(each, sink)));
             parts.add(sink -> writeBalances(each.id(), sink));
-            parts.add(sink -> writeDebt(each.id(), sink));
+            parts.add(this::writeDebt);
         }
         for (ClearedInstrument each : ledger.instruments().values()) {
             boolean keepsCover = each.keepsCover();
@@ -112,6 +112,9 @@ final class LedgerWriter {
         if (next != NONE) {
             rows.addInt(next);
         }
+        if (balances.cell(next, Balances.DEBT) != 0) {
+            withDebt.addInt(next);
+        }
         if (isChunkComplete(next)) {
             BalanceChunkEncoder.BalancesEncoder group =
                     balanceChunk.wrapAndApplyHeader(buffer, 0, header).balancesCount(rows.size());
@@ -127,18 +130,18 @@ final class LedgerWriter {
     }
 
     /** False after the last. */
-    private boolean writeDebt(int assetId, SnapshotSink sink) {
-        int next = debts.next(assetId);
-        if (next != NONE) {
+    private boolean writeDebt(SnapshotSink sink) {
+        if (!withDebt.isEmpty()) {
+            int row = withDebt.pollInt();
             SnapshotParts.emit(
                     debtRecord
                             .wrapAndApplyHeader(buffer, 0, header)
-                            .accountId(debts.accountId(next))
-                            .instrumentId((int) debts.cell(next, Debts.CREDITOR))
-                            .debt(debts.cell(next, Debts.AMOUNT)),
+                            .accountId(balances.accountId(row))
+                            .instrumentId(Balances.creditor(balances, row))
+                            .debt(balances.cell(row, Balances.DEBT)),
                     sink);
         }
-        return next != NONE;
+        return !withDebt.isEmpty();
     }
 
     private boolean isChunkComplete(int lastRead) {

@@ -98,7 +98,6 @@ public final class StateCopy implements OrderSource, AutoCloseable {
                 + venue.exchange().effects().recent().copyLength()
                 + ledger.balances().copyLength()
                 + ledger.positions().copyLength()
-                + ledger.debts().copyLength()
                 + entities * ENTITY_LENGTH
                 + venue.sessions().budget().bytes() * 5 / 4;
     }
