@@ -16,6 +16,7 @@ import org.tallystick.codecs.types.LedgerAccount;
  * @param hold         what spot orders keep
  * @param margin       initial margins, order losses and unsettled losses of derivatives
  * @param available    cash less margin; it may be negative
+ * @param debt         the unpaid losses that the account owes to an insurance fund; no other figure includes them
  */
 public record Balance(
         LedgerAccount kind,
@@ -25,12 +26,46 @@ public record Balance(
         BigDecimal balance,
         BigDecimal hold,
         BigDecimal margin,
-        BigDecimal available) {
+        BigDecimal available,
+        BigDecimal debt) {
     /** Accounts by id, then fees, common insurance funds and instruments' insurance funds; within these by asset. */
     static final Comparator<Balance> ORDER = Comparator.comparing(Balance::kind)
             .thenComparingInt(Balance::accountId)
             .thenComparing(each -> each.asset.symbol())
             .thenComparingInt(Balance::instrumentId);
+
+    /**
+     * A balance without debt.
+     *
+     * @param kind         {@code CASH} for an account; else {@code FEES}, {@code COMMON_POOL} or {@code POOL}
+     * @param accountId    with {@code CASH}; else 0
+     * @param instrumentId with {@code POOL}; else 0
+     * @param asset        of all figures
+     * @param balance      cash and hold together
+     * @param hold         what spot orders keep
+     * @param margin       initial margins, order losses and unsettled losses of derivatives
+     * @param available    cash less margin; it may be negative
+     */
+    public Balance(
+            LedgerAccount kind,
+            int accountId,
+            int instrumentId,
+            Asset asset,
+            BigDecimal balance,
+            BigDecimal hold,
+            BigDecimal margin,
+            BigDecimal available) {
+        this(
+                kind,
+                accountId,
+                instrumentId,
+                asset,
+                balance,
+                hold,
+                margin,
+                available,
+                asset == null ? BigDecimal.ZERO : asset.amount(0));
+    }
 
     static Balance unheld(LedgerAccount kind, int accountId, int instrumentId, Asset asset, long units) {
         BigDecimal amount = asset.amount(units);
@@ -52,7 +87,8 @@ public record Balance(
                 asset.amount(listed.balance()),
                 asset.amount(listed.hold()),
                 asset.amount(Position.wide(listed, ListedBalanceDecoder.marginEncodingOffset())),
-                asset.amount(Position.wide(listed, ListedBalanceDecoder.availableEncodingOffset())));
+                asset.amount(Position.wide(listed, ListedBalanceDecoder.availableEncodingOffset())),
+                asset.amount(Math.max(0, listed.debt())));
     }
 
     /** {@return whether it belongs to an account, and not to the exchange} */
@@ -67,6 +103,6 @@ public record Balance(
 
     /** {@return whether all its figures are 0} */
     public boolean isEmpty() {
-        return balance.signum() == 0 && margin.signum() == 0;
+        return balance.signum() == 0 && margin.signum() == 0 && debt.signum() == 0;
     }
 }

@@ -5,6 +5,7 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.entry.ListedClearingDecoder;
 import org.tallystick.codecs.types.ClearingKind;
 
@@ -23,6 +24,8 @@ import org.tallystick.codecs.types.ClearingKind;
  * @param takerFeePpm likewise
  * @param isExpired   whether it has had its final price
  * @param safeguards  anchor, price guard and budget; never null
+ * @param settlementTerms liquidation fee, funding terms and basis; {@link SettlementTerms#NONE} where it has none
+ * @param nextFunding null while no funding is scheduled
  */
 public record ClearedInstrument(
         int id,
@@ -36,7 +39,55 @@ public record ClearedInstrument(
         int makerFeePpm,
         int takerFeePpm,
         boolean isExpired,
-        Safeguards safeguards) {
+        Safeguards safeguards,
+        SettlementTerms settlementTerms,
+        NextFunding nextFunding) {
+    /**
+     * An instrument without settlement terms.
+     *
+     * @param id          of the instrument
+     * @param symbol      of the instrument
+     * @param contract    its clearing parameters, units and arithmetic
+     * @param quote       the asset of values, fees and margin
+     * @param base        the asset that a spot trade delivers; null for a derivative
+     * @param mark        null for spot, and before the first
+     * @param index       of a derivative; null before the first
+     * @param pool        the insurance of a derivative, in the quote asset
+     * @param makerFeePpm what the participant pays for which it was asked; else the instrument's default rate
+     * @param takerFeePpm likewise
+     * @param isExpired   whether it has had its final price
+     * @param safeguards  anchor, price guard and budget; never null
+     */
+    public ClearedInstrument(
+            int id,
+            String symbol,
+            Contract contract,
+            Asset quote,
+            Asset base,
+            BigDecimal mark,
+            BigDecimal index,
+            BigDecimal pool,
+            int makerFeePpm,
+            int takerFeePpm,
+            boolean isExpired,
+            Safeguards safeguards) {
+        this(
+                id,
+                symbol,
+                contract,
+                quote,
+                base,
+                mark,
+                index,
+                pool,
+                makerFeePpm,
+                takerFeePpm,
+                isExpired,
+                safeguards,
+                SettlementTerms.NONE,
+                null);
+    }
+
     /**
      * An instrument without safeguards.
      *

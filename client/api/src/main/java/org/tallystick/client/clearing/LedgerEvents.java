@@ -7,15 +7,18 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.events.AccountClosedDecoder;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
 import org.tallystick.codecs.events.AssetDefinedDecoder;
 import org.tallystick.codecs.events.ClearingSetDecoder;
 import org.tallystick.codecs.events.ClockResetDecoder;
 import org.tallystick.codecs.events.ClosedOutDecoder;
+import org.tallystick.codecs.events.DebtChangedDecoder;
 import org.tallystick.codecs.events.DeleveragedDecoder;
 import org.tallystick.codecs.events.FeeRatesSetDecoder;
 import org.tallystick.codecs.events.FreezeChangedDecoder;
+import org.tallystick.codecs.events.FundingForecastDecoder;
 import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.IndexSetDecoder;
 import org.tallystick.codecs.events.InstrumentAmendedDecoder;
@@ -35,17 +38,21 @@ import org.tallystick.codecs.events.OrderRestatedDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
 import org.tallystick.codecs.events.ParticipantClosedDecoder;
 import org.tallystick.codecs.events.PositionChangedDecoder;
+import org.tallystick.codecs.events.PositionExpiredDecoder;
 import org.tallystick.codecs.events.PriceGuardSetDecoder;
 import org.tallystick.codecs.events.PriceHeldDecoder;
 import org.tallystick.codecs.events.RulesUpgradedDecoder;
+import org.tallystick.codecs.events.SettlementTermsSetDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.schema.OrderView;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.OrderTermsDecoder;
+import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
+import org.tallystick.codecs.types.TransferKind;
 
 /** How each event changes a {@link LedgerState}. */
 final class LedgerEvents {
@@ -57,6 +64,7 @@ final class LedgerEvents {
     private final PositionChangedDecoder change = new PositionChangedDecoder();
     private final MarkSetDecoder mark = new MarkSetDecoder();
     private final IndexSetDecoder index = new IndexSetDecoder();
+    private final FundingForecastDecoder forecast = new FundingForecastDecoder();
 
     /** The instruments that have had no clearing parameters. */
     private final Int2ObjectHashMap<Definition> definitions = new Int2ObjectHashMap<>();
@@ -90,6 +98,9 @@ final class LedgerEvents {
                 transfer.wrapAndApplyHeader(buffer, offset, header);
                 onBalance(transfer.fromLedger(), transfer.fromAccountId(), transfer.fromBalance());
                 onBalance(transfer.toLedger(), transfer.toAccountId(), transfer.toBalance());
+                if (transfer.transferKindRaw() == TransferKind.REFUND.value()) {
+                    state.refund(transfer.toAccountId(), transfer.instrumentId(), transfer.amount());
+                }
             }
             case PositionChangedDecoder.TEMPLATE_ID -> onPosition(change.wrapAndApplyHeader(buffer, offset, header));
             case MarkSetDecoder.TEMPLATE_ID -> onMark(mark.wrapAndApplyHeader(buffer, offset, header));
@@ -98,7 +109,7 @@ final class LedgerEvents {
                         changed(index.wrapAndApplyHeader(buffer, offset, header).instrumentId());
                 if (instrument != null) {
                     instrument.index = index.price();
-                    anchor(instrument, index.price());
+                    anchor(instrument, instrument.indexWithBasis());
                 }
             }
             default -> define(templateId, buffer, offset);
@@ -181,7 +192,39 @@ final class LedgerEvents {
                 DeleveragedDecoder event = new DeleveragedDecoder().wrapAndApplyHeader(buffer, offset, header);
                 update(event.instrumentId(), each -> state.liquidations.add(Liquidation.of(event, each.symbol)));
             }
+            default -> settle(templateId, buffer, offset);
+        }
+    }
+
+    private void settle(int templateId, DirectBuffer buffer, int offset) {
+        switch (templateId) {
+            case SettlementTermsSetDecoder.TEMPLATE_ID -> {
+                SettlementTermsSetDecoder event =
+                        new SettlementTermsSetDecoder().wrapAndApplyHeader(buffer, offset, header);
+                update(event.instrumentId(), each -> each.settlementTerms = SettlementTerms.read(event));
+            }
+            case FundingForecastDecoder.TEMPLATE_ID -> {
+                ReplicaInstrument instrument = changed(
+                        forecast.wrapAndApplyHeader(buffer, offset, header).instrumentId());
+                if (instrument != null) {
+                    instrument.forecast(forecast.nextFundingTime(), forecast.nextFundingRate());
+                }
+            }
+            case DebtChangedDecoder.TEMPLATE_ID ->
+                onDebt(new DebtChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case PositionExpiredDecoder.TEMPLATE_ID -> {
+                PositionExpiredDecoder event = new PositionExpiredDecoder().wrapAndApplyHeader(buffer, offset, header);
+                update(event.instrumentId(), each -> state.liquidations.add(Liquidation.of(event, each.symbol)));
+            }
             default -> redefine(templateId, buffer, offset);
+        }
+    }
+
+    private void onDebt(DebtChangedDecoder event) {
+        if (state.assets.containsKey(event.assetId())) {
+            state.account(event.accountId()).setDebt(event.assetId(), event.debt());
+        } else {
+            state.isComplete = false;
         }
     }
 
@@ -221,6 +264,7 @@ final class LedgerEvents {
     }
 
     private void onRules(int version) {
+        state.isFair |= new Rules(version).has(Rules.Feature.FAIR_CLEARING);
         if (new Rules(version).has(Rules.Feature.SOLVENCY)) {
             state.hasSafeguards = true;
             state.changedInstruments.addAll(state.instruments.keySet());
@@ -293,7 +337,10 @@ final class LedgerEvents {
     }
 
     private static boolean counts(Standing standing) {
-        return standing != Standing.SLEEPING && standing != Standing.ELECTED && standing != Standing.HELD;
+        return standing != Standing.SLEEPING
+                && standing != Standing.ELECTED
+                && standing != Standing.HELD
+                && standing != Standing.AT_BAND;
     }
 
     private void onBalance(LedgerAccount ledger, int accountId, long balance) {
@@ -345,6 +392,10 @@ final class LedgerEvents {
                 anchor(instrument, event.price());
             }
             instrument.isExpired = event.markKind() == MarkKind.FINAL;
+            if (instrument.isExpired && state.isFair) {
+                instrument.forecast(ReplicaInstrument.ABSENT, ReplicaInstrument.ABSENT);
+                instrument.safeguards.onHeld(ReplicaInstrument.ABSENT, OutsidePrice.NULL_VAL);
+            }
             state.run(instrument);
         }
     }

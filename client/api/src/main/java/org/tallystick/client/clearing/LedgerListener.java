@@ -7,15 +7,15 @@ package org.tallystick.client.clearing;
 @FunctionalInterface
 public interface LedgerListener {
     /**
-     * A balance or a position of an account may have changed.
+     * A balance, a debt or a position of an account may have changed.
      *
      * @param accountId 0 for the liquidation account
      */
     void onAccount(int accountId);
 
     /**
-     * A cleared instrument is new, or has a new mark price, index price, insurance fund balance, parameters or
-     * safeguards. An anchor that ages is no change.
+     * A cleared instrument is new, or has a new mark price, index price, insurance fund balance, parameters,
+     * safeguards, settlement terms or next funding. An anchor that ages is no change.
      *
      * @param instrumentId of the instrument
      */
@@ -29,11 +29,21 @@ public interface LedgerListener {
     default void onAsset(int assetId) {}
 
     /**
-     * A position was liquidated or deleveraged, in whole or in part. These calls come first, in the order of their events.
+     * A position was liquidated or deleveraged, in whole or in part, or has expired. These calls come first,
+     * in the order of their events.
      *
      * @param liquidation whose, how much, and what was left
      */
     default void onLiquidation(Liquidation liquidation) {}
+
+    /**
+     * A liquidated account got back part of its {@linkplain Liquidation#charge charge}, in the same transaction.
+     *
+     * @param accountId    of the account
+     * @param instrumentId of the derivative
+     * @param amount       in the smallest unit of its quote asset
+     */
+    default void onRefund(int accountId, int instrumentId, long amount) {}
 
     /**
      * A cleared instrument was delisted. The ledger no longer has it.

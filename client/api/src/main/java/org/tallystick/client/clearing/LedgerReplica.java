@@ -97,7 +97,7 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     /**
      * {@return false if an event referred to an asset or an instrument whose definition it has missed} That happens
      * after loading a snapshot that a release without clearing has saved from an exchange with assets, or one without
-     * version 4 of the rules from an exchange with derivatives under it. Then read all events again.
+     * version 4 or 5 of the rules from an exchange with derivatives under that version. Then read all events again.
      */
     public boolean isComplete() {
         return state.isComplete;
@@ -171,6 +171,11 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     public void restore(ByteBuffer saved) {
         SavedLedger.read(state, saved);
         onCommit();
+    }
+
+    @Override
+    public boolean isLocked(int accountId, int assetId) {
+        return state.isFair && LedgerView.super.isLocked(accountId, assetId);
     }
 
     @Override

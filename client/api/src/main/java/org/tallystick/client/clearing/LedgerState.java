@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -38,6 +39,10 @@ final class LedgerState {
 
     boolean isComplete = true;
     boolean hasSafeguards;
+
+    /** Whether the rules have settlement terms, debts and locks. */
+    boolean isFair;
+
     long timeNs;
 
     final Long2ObjectHashMap<ReplicaPosition.CountedOrder> orders = new Long2ObjectHashMap<>();
@@ -148,6 +153,10 @@ final class LedgerState {
         }
     }
 
+    void refund(int accountId, int instrumentId, long amount) {
+        notices.add(listener -> listener.onRefund(accountId, instrumentId, amount));
+    }
+
     void closeAccount(int accountId) {
         changedAccounts.remove(accounts.remove(accountId));
         owners.remove(accountId);
@@ -174,6 +183,7 @@ final class LedgerState {
     void clear() {
         for (ReplicaAccount account : accounts.values()) {
             account.amounts.clear();
+            account.debts = Map.of();
             account.positions.clear();
             onChanged(account);
         }

@@ -110,4 +110,18 @@ public interface LedgerView {
                 .findFirst()
                 .orElse(null);
     }
+
+    /**
+     * {@return whether a position in a stale derivative locks an account's money} It can then only reduce positions. The ledgers
+     * of this package return false before version 5 of the rules.
+     *
+     * @param accountId number of the account
+     * @param assetId   number of the asset
+     */
+    default boolean isLocked(int accountId, int assetId) {
+        return positions(accountId).stream()
+                .anyMatch(each -> each.asset().id() == assetId
+                        && each.quantity().signum() != 0
+                        && instrument(each.instrumentId()).safeguards().isStale());
+    }
 }

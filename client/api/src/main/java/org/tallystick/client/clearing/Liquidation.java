@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.events.ClosedOutDecoder;
 import org.tallystick.codecs.events.DeleveragedDecoder;
+import org.tallystick.codecs.events.PositionExpiredDecoder;
 import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.Side;
 
@@ -14,11 +15,11 @@ import org.tallystick.codecs.types.Side;
  * @param accountId    whose position it is
  * @param instrumentId of the derivative
  * @param symbol       of the derivative
- * @param cause        {@code CLOSE_OUT} for a liquidation, or {@code DELEVERAGING}
+ * @param cause        {@code CLOSE_OUT} for a liquidation, {@code DELEVERAGING}, or {@code EXPIRY}, also for a delisting
  * @param price        at which it was closed
  * @param change       negative where a long was reduced
  * @param position     what is left, negative for a short
- * @param charge       what the account paid to the insurance fund; 0 for deleveraging
+ * @param charge       what the account paid to the insurance fund, before any refund; 0 unless it was liquidated
  */
 public record Liquidation(
         int accountId,
@@ -95,6 +96,31 @@ public record Liquidation(
                 closed.negate(),
                 before.subtract(closed),
                 0);
+    }
+
+    /**
+     * {@return an expiry}
+     *
+     * @param event  of the event stream
+     * @param symbol of its instrument
+     */
+    public static Liquidation of(PositionExpiredDecoder event, String symbol) {
+        BigInteger before = Position.wide(event, PositionExpiredDecoder.positionEncodingOffset())
+                .toBigInteger();
+        return new Liquidation(
+                event.accountId(),
+                event.instrumentId(),
+                symbol,
+                PositionCause.EXPIRY,
+                event.price(),
+                before.negate(),
+                BigInteger.ZERO,
+                0);
+    }
+
+    /** {@return whether it ended at the final price of an expiry or a delisting} */
+    public boolean isExpiry() {
+        return cause == PositionCause.EXPIRY;
     }
 
     /** {@return whether it was closed against another account's liquidated position, and not for lack of margin} */

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.tallystick.client.BlockingClient;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAssetDecoder;
 import org.tallystick.codecs.entry.ListedBalanceDecoder;
@@ -23,6 +25,7 @@ import org.tallystick.codecs.entry.ListedPositionDecoder;
 public final class ListedLedger implements LedgerView {
     private final boolean isSupported;
     private final long eventSeq;
+    private final boolean hasLocks;
     private final Map<Integer, Asset> assets = new HashMap<>();
     private final Map<Integer, ClearedInstrument> instruments = new HashMap<>();
     private final List<Balance> balances;
@@ -36,6 +39,8 @@ public final class ListedLedger implements LedgerView {
                 .mapToLong(ListEndDecoder::eventSeq)
                 .max()
                 .orElse(0);
+        hasLocks = listing.entries(ListEndDecoder::new)
+                .anyMatch(end -> new Rules(end.rulesVersion()).has(Rules.Feature.FAIR_CLEARING));
         listing.entries(ListedAssetDecoder::new)
                 .forEach(each -> assets.put(each.assetId(), new Asset(each.assetId(), each.symbol(), each.decimals())));
         Map<Integer, ListedInstrumentDecoder> definitions = new HashMap<>();
@@ -84,7 +89,13 @@ public final class ListedLedger implements LedgerView {
                 listed.ownMakerFeePpm(),
                 listed.ownTakerFeePpm(),
                 listed.expired() != 0,
-                Safeguards.of(listed, contract, quote));
+                Safeguards.of(listed, contract, quote),
+                new SettlementTerms(
+                        listed.liquidationFeePpm(),
+                        listed.fundingPeriodMs(),
+                        listed.fundingIntervalMs(),
+                        listed.basisPpm()),
+                NextFunding.of(listed.nextFundingTime(), listed.nextFundingRate()));
     }
 
     /**
@@ -106,6 +117,11 @@ public final class ListedLedger implements LedgerView {
     /** {@return the number of the newest event when the last page was made} */
     public long eventSeq() {
         return eventSeq;
+    }
+
+    @Override
+    public boolean isLocked(int accountId, int assetId) {
+        return hasLocks && LedgerView.super.isLocked(accountId, assetId);
     }
 
     @Override

@@ -16,6 +16,7 @@ final class MoneyCheck {
     private final long limitTicks;
     private final Asset asset;
     private final Balance balance;
+    private final boolean isLocked;
     private final List<Position> positions;
 
     /** Null where the account has none in the instrument. */
@@ -29,6 +30,7 @@ final class MoneyCheck {
         this.limitTicks = limitTicks;
         asset = isBuy || instrument.isDerivative() ? instrument.quote() : instrument.base();
         balance = ledger.balance(accountId, asset.id());
+        isLocked = ledger.isLocked(accountId, asset.id());
         positions = ledger.positions(accountId);
         own = positions.stream()
                 .filter(each -> each.instrumentId() == instrument.id())
@@ -40,7 +42,7 @@ final class MoneyCheck {
         if (!instrument.isDerivative()) {
             return isReduceOnly
                     ? refused(lots, RejectReason.UNSUPPORTED)
-                    : judged(lots, asset.amount(contract.hold(number(lots), isBuy, limitTicks)), false);
+                    : judged(lots, asset.amount(contract.hold(number(lots), isBuy, limitTicks)), false, isLocked);
         }
         if (instrument.isExpired() || instrument.mark() == null) {
             return refused(lots, instrument.isExpired() ? RejectReason.EXPIRED : RejectReason.NO_REFERENCE_PRICE);
@@ -62,13 +64,31 @@ final class MoneyCheck {
                         .add(loss));
         boolean hasSafeguards = instrument.safeguards().isInForce();
         boolean fits = !opposite.isBelow(isBuy ? buys : sells) || hasSafeguards && isReduceOnly && hasOnlyReduceOnly();
-        if (!fits && instrument.safeguards().isStale()) {
+        if (!fits && (isLocked || instrument.safeguards().isStale())) {
             return refused(lots, RejectReason.STALE_PRICE);
         }
         boolean reduces = fits
                 && (loss.signum() == 0 || bearsClosing(opposite, markTicks))
                 && (!hasSafeguards || staysCovered(lots));
-        return judged(lots, own == null ? margin : margin.subtract(own.initial()), reduces);
+        return judged(
+                lots,
+                own == null ? margin : margin.subtract(own.initial()),
+                reduces,
+                isLocked && exceedsShareOfCash(opposite, markTicks));
+    }
+
+    /** Whether closing the whole position at the limit would lose more than its share, by maintenance margin. */
+    private boolean exceedsShareOfCash(ExactNumber whole, long markTicks) {
+        BigDecimal cash = balance.cash();
+        BigDecimal maintenance = BigDecimal.ZERO;
+        for (Position each : positions) {
+            if (each.asset().equals(asset)) {
+                cash = cash.add(each.unsettled().min(BigDecimal.ZERO));
+                maintenance = maintenance.add(each.maintenance());
+            }
+        }
+        BigDecimal loss = asset.amount(contract.orderLoss(new ExactNumber().set(whole), isBuy, limitTicks, markTicks));
+        return loss.multiply(maintenance).compareTo(cash.max(BigDecimal.ZERO).multiply(own.maintenance())) > 0;
     }
 
     /** Null where the figures come from the lists, which have only the sums of the orders. */
@@ -123,9 +143,11 @@ final class MoneyCheck {
         return asset.amount(cost).compareTo(left) <= 0;
     }
 
-    private OrderCost judged(long lots, BigDecimal needed, boolean reduces) {
-        boolean passes = reduces || balance.available().compareTo(needed) >= 0;
-        return cost(lots, needed, passes ? RejectReason.NONE : RejectReason.INSUFFICIENT_FUNDS);
+    private OrderCost judged(long lots, BigDecimal needed, boolean reduces, boolean breaksLock) {
+        if (!reduces && balance.available().compareTo(needed) < 0) {
+            return cost(lots, needed, RejectReason.INSUFFICIENT_FUNDS);
+        }
+        return cost(lots, needed, breaksLock ? RejectReason.STALE_PRICE : RejectReason.NONE);
     }
 
     private OrderCost refused(long lots, RejectReason reason) {

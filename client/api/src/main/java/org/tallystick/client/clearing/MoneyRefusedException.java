@@ -3,6 +3,7 @@ package org.tallystick.client.clearing;
 import java.math.BigDecimal;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.RequestOutcome;
+import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.RejectReason;
 
 /** The exchange has rejected a money command, and has booked nothing. */
@@ -23,7 +24,13 @@ public final class MoneyRefusedException extends RuntimeException {
      * @param asset   of the command's amount; null without one
      */
     public MoneyRefusedException(String what, RequestOutcome outcome, Asset asset) {
-        super("the exchange rejected " + what + " (" + outcome.reason() + ")" + detail(outcome, asset));
+        this(what, outcome, asset, null);
+    }
+
+    /** The instrument is that of the command's price; null without one. */
+    MoneyRefusedException(String what, RequestOutcome outcome, Asset asset, ClearedInstrument instrument) {
+        super("the exchange rejected " + what + " (" + outcome.reason() + ")" + detail(outcome, asset)
+                + nearest(outcome, instrument));
         reason = outcome.reason();
         most = most(outcome, asset);
     }
@@ -37,6 +44,10 @@ public final class MoneyRefusedException extends RuntimeException {
 
     private static String detail(RequestOutcome outcome, Asset asset) {
         BigDecimal most = most(outcome, asset);
+        if (outcome.reason() == RejectReason.STALE_PRICE) {
+            return ": the price of one of the account's positions is in doubt"
+                    + (most == null ? "" : ", so the amount may be at most " + asset.text(most));
+        }
         if (most != null) {
             return ": the amount may be at most " + asset.text(most);
         }
@@ -47,9 +58,25 @@ public final class MoneyRefusedException extends RuntimeException {
             return ": a payment with this reference was booked before; the statement shows whether it was this one";
         }
         if (outcome.reason() == RejectReason.PRICE_JUMP) {
-            return ": the price guard holds a price; confirm that one if it is right";
+            return "rate".equals(outcome.badField())
+                    ? ": the rate is beyond the price guard; pay it in parts if it is right"
+                    : ": the price guard holds a price; confirm that one if it is right";
         }
         return outcome.badField() == null ? "" : ": check " + outcome.badField();
+    }
+
+    private static String nearest(RequestOutcome outcome, ClearedInstrument instrument) {
+        long bound = outcome.badFieldBound();
+        if (instrument == null || bound == ExchangeCommands.ABSENT || outcome.reason() == RejectReason.PRICE_OFF_TICK) {
+            return "";
+        }
+        BigDecimal value = switch (outcome.badField()) {
+            case "price" -> instrument.price(bound);
+            case "rate" -> BigDecimal.valueOf(bound, FieldKind.RATE_DECIMALS).stripTrailingZeros();
+            case "maxJump" -> Safeguards.percent(bound);
+            default -> BigDecimal.valueOf(bound);
+        };
+        return "; the limit is " + value.toPlainString();
     }
 
     /** {@return why it was refused} */

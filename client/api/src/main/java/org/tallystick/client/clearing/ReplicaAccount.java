@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -22,6 +23,9 @@ final class ReplicaAccount {
 
     final Int2ObjectHashMap<ReplicaPosition> positions = new Int2ObjectHashMap<>();
 
+    /** By the id of their asset; no zeros. Most accounts never have any, so this is replaced instead of changed. */
+    Map<Integer, Long> debts = Map.of();
+
     /** Whether the current transaction has changed it. */
     boolean isChanged;
 
@@ -37,12 +41,18 @@ final class ReplicaAccount {
         }
     }
 
+    void setDebt(int assetId, long debt) {
+        debts = new TreeMap<>(debts);
+        debts.compute(assetId, (key, before) -> debt == 0 ? null : debt);
+    }
+
     List<Balance> balances(IntFunction<Asset> assets) {
         if (id == Contract.HOUSE) {
             return List.of();
         }
         Map<Integer, ExactNumber> margins = new HashMap<>();
         amounts.forEachLong((key, amount) -> margins.put((int) Math.abs(key), new ExactNumber()));
+        debts.keySet().forEach(assetId -> margins.put(assetId, new ExactNumber()));
         for (ReplicaPosition each : positions.values()) {
             margins.computeIfAbsent(each.instrument.quote.id(), assetId -> new ExactNumber())
                     .add(each.initial())
@@ -67,7 +77,8 @@ final class ReplicaAccount {
                 asset.amount(free + hold),
                 asset.amount(hold),
                 asset.amount(margin),
-                asset.amount(new ExactNumber().set(free).subtract(margin)));
+                asset.amount(new ExactNumber().set(free).subtract(margin)),
+                asset.amount(debts.getOrDefault(asset.id(), 0L)));
     }
 
     AccountRisk risk(Asset asset) {

@@ -6,6 +6,7 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 
 /** A cleared instrument as the events describe it, with its positions. */
@@ -21,10 +22,13 @@ final class ReplicaInstrument {
 
     String symbol;
     Contract contract;
+    SettlementTerms settlementTerms = SettlementTerms.NONE;
 
     // As messages have them.
     long mark = ABSENT;
     long index = ABSENT;
+    long nextFundingNs = ABSENT;
+    long nextFundingRate = ABSENT;
     long pool;
     boolean isExpired;
 
@@ -70,6 +74,15 @@ final class ReplicaInstrument {
         contract = new Contract(contract.terms().withFees(makerFeePpm, takerFeePpm), contract.units());
     }
 
+    void forecast(long timeNs, long rate) {
+        nextFundingNs = timeNs;
+        nextFundingRate = rate;
+    }
+
+    long indexWithBasis() {
+        return contract.anchor(index / tickSize(), settlementTerms.basisPpm()) * tickSize();
+    }
+
     long tickSize() {
         return contract.units().tickSize();
     }
@@ -104,7 +117,9 @@ final class ReplicaInstrument {
                 isExpired,
                 hasSafeguards && contract.terms().isDerivative()
                         ? safeguards.figures(contract, quote, isExpired, timeNs)
-                        : Safeguards.NONE);
+                        : Safeguards.NONE,
+                settlementTerms,
+                NextFunding.of(nextFundingNs, nextFundingRate));
     }
 
     private static int lower(int ownPpm, int usualPpm) {

@@ -41,6 +41,14 @@ final class ReplicaSafeguards {
         heldKind = kind;
     }
 
+    boolean holdsFinalPrice() {
+        return heldKind == OutsidePrice.FINAL;
+    }
+
+    void holdAsFinalPrice() {
+        heldKind = OutsidePrice.FINAL;
+    }
+
     /** A new tick rounds both prices, and leaves the anchor as old as it was. */
     void onRounded(long anchorPrice, long held) {
         anchor = anchorPrice;
@@ -75,7 +83,8 @@ final class ReplicaSafeguards {
     /** The price age is saved with the other margin parameters. */
     void write(LongStream.Builder out, boolean withSpending) {
         out.add(maxJump).add(budget).add(anchor).add(anchorTimeNs);
-        out.add(heldPrice).add(heldKind.value());
+        // Released readers fail on FINAL, so that is saved with the settlement terms.
+        out.add(heldPrice).add((holdsFinalPrice() ? OutsidePrice.MARK : heldKind).value());
         out.add(withSpending ? spent : 0).add(withSpending ? spentDay : 0);
     }
 

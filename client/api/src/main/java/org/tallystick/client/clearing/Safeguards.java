@@ -11,12 +11,12 @@ import org.tallystick.codecs.types.OutsidePrice;
 /**
  * What protects a derivative under version 4 of the rules, as it stands at one moment.
  *
- * @param anchor        the latest index or given mark; null before the first
+ * @param anchor        the latest index, with any basis, or given mark; null before the first
  * @param anchorTimeNs  its engine time; {@link Long#MIN_VALUE} without one
  * @param maxPriceAgeMs age above which the anchor is stale; {@link ClearingTerms#ABSENT} for no check
  * @param maxJump       the price guard, in percent of the anchor; null without one
  * @param heldPrice     what the guard rejected last, until another price is accepted; else null
- * @param heldKind      whether that was an index or a mark; else null
+ * @param heldKind      whether that was an index, a mark or a final price; else null
  * @param budget        what the insurance fund may spend on liquidation orders in a UTC day, in the quote asset
  * @param spentToday    of that budget; 0 in a feed without the role {@code view}
  * @param isStale       whether only orders that reduce a position are accepted

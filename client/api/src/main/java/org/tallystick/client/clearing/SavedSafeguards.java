@@ -1,6 +1,7 @@
 package org.tallystick.client.clearing;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.PrimitiveIterator;
 import java.util.TreeSet;
@@ -8,10 +9,11 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.clearing.SettlementTerms;
 
 /**
  * What version 4 of the rules adds to a saved ledger: the time, each derivative's parameters and safeguards, and
- * reduce-only orders.
+ * reduce-only orders. The settlement terms and debts of version 5 follow, where released readers have stopped reading.
  */
 final class SavedSafeguards {
     /** Ends each list. A released reader that saves the state again keeps only the last number, which is this one. */
@@ -47,7 +49,31 @@ final class SavedSafeguards {
                 .mapToLong(order -> order.orderId)
                 .sorted()
                 .forEach(out);
-        return out.add(END).build().map(number -> Math.max(ABSENT, number)).toArray();
+        out.add(END);
+        if (state.isFair) {
+            writeSettlement(state, out, isOwn);
+        }
+        return out.build().map(number -> Math.max(ABSENT, number)).toArray();
+    }
+
+    private static void writeSettlement(LedgerState state, LongStream.Builder out, Predicate<Integer> isOwn) {
+        for (int instrumentId : new TreeSet<>(state.instruments.keySet())) {
+            ReplicaInstrument instrument = state.instruments.get(instrumentId);
+            if (instrument.contract.terms().isDerivative()) {
+                SettlementTerms terms = instrument.settlementTerms;
+                out.add(instrumentId).add(terms.liquidationFeePpm());
+                out.add(terms.fundingPeriodMs()).add(terms.fundingIntervalMs()).add(terms.basisPpm());
+                out.add(instrument.nextFundingNs).add(instrument.nextFundingRate);
+                out.add(instrument.safeguards.holdsFinalPrice() ? 1 : 0);
+            }
+        }
+        out.add(END);
+        state.accounts.values().stream()
+                .filter(account -> !account.debts.isEmpty() && isOwn.test(account.id))
+                .sorted(Comparator.comparingInt(account -> account.id))
+                .forEach(account -> account.debts.forEach(
+                        (assetId, debt) -> out.add(account.id).add(assetId).add(debt)));
+        out.add(END);
     }
 
     static void read(LedgerState state, LongStream numbers) {
@@ -56,9 +82,7 @@ final class SavedSafeguards {
         state.hasSafeguards |= in.hasNext();
         if (!in.hasNext() || in.nextLong() != FORMAT) {
             // A release that does not know version 4 has saved it.
-            state.isComplete &= !state.hasSafeguards
-                    || state.instruments.values().stream()
-                            .noneMatch(each -> each.contract.terms().isDerivative());
+            state.isComplete &= !state.hasSafeguards || !hasDerivatives(state);
             return;
         }
         state.timeNs = in.nextLong();
@@ -74,5 +98,32 @@ final class SavedSafeguards {
         for (long orderId = in.nextLong(); orderId != END; orderId = in.nextLong()) {
             state.orders.get(orderId).isReduceOnly = true;
         }
+        if (in.hasNext()) {
+            readSettlement(state, in);
+        } else {
+            // Under version 5, a release that does not know it has saved this.
+            state.isComplete &= !state.isFair || !hasDerivatives(state);
+        }
+    }
+
+    private static void readSettlement(LedgerState state, PrimitiveIterator.OfLong in) {
+        state.isFair = true;
+        for (long instrumentId = in.nextLong(); instrumentId != END; instrumentId = in.nextLong()) {
+            ReplicaInstrument instrument = state.instruments.get((int) instrumentId);
+            instrument.settlementTerms = new SettlementTerms(
+                    (int) in.nextLong(), (int) in.nextLong(), (int) in.nextLong(), (int) in.nextLong());
+            instrument.forecast(in.nextLong(), in.nextLong());
+            if (in.nextLong() == 1) {
+                instrument.safeguards.holdAsFinalPrice();
+            }
+        }
+        for (long accountId = in.nextLong(); accountId != END; accountId = in.nextLong()) {
+            state.account((int) accountId).setDebt((int) in.nextLong(), in.nextLong());
+        }
+    }
+
+    private static boolean hasDerivatives(LedgerState state) {
+        return state.instruments.values().stream()
+                .anyMatch(each -> each.contract.terms().isDerivative());
     }
 }

@@ -1,6 +1,7 @@
 package org.tallystick.client.clearing;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import org.tallystick.client.BlockingClient;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.codecs.Rules;
@@ -218,7 +219,8 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
-     * Sets how far an index or a given mark may jump. A greater jump is rejected ({@code PRICE_JUMP}) and held.
+     * Sets how far an index, a given mark or a final price may jump. A greater
+     * jump is rejected ({@code PRICE_JUMP}) and held.
      *
      * @param derivative its symbol
      * @param percent    of the price before, 0.0001 to 100; null removes the guard
@@ -227,16 +229,14 @@ public final class Treasury<E extends Exception> {
     public void priceGuard(String derivative, BigDecimal percent) throws E {
         long digits =
                 percent == null ? OperatorCommand.ABSENT : Steps.of("a percentage", percent, FieldKind.DECIMALS, 1);
-        ask(
-                "the price guard of " + derivative,
-                OperatorCommand.of("PriceGuardRequest")
-                        .set(INSTRUMENT, instrument(derivative).id())
-                        .set("maxJump", digits),
-                null);
+        askAbout(
+                "price guard",
+                derivative,
+                OperatorCommand.of("PriceGuardRequest").set("maxJump", digits));
     }
 
     /**
-     * Applies the index or mark that the price guard holds.
+     * Applies the index, mark or final price that the price guard holds.
      *
      * @param derivative its symbol
      * @param price      the held price, or one within the guard's rate of it
@@ -247,20 +247,72 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
+     * Sets what a liquidated account pays beyond the cost of closing. Like funding terms and a basis, it needs version 5 of the rules.
+     *
+     * @param derivative its symbol
+     * @param feePpm     of the liquidated value, up to the liquidation range; {@link ClearingTerms#ABSENT} for the default
+     * @throws E where the outcome is not known
+     */
+    public void liquidationFee(String derivative, int feePpm) throws E {
+        askAbout(
+                "liquidation fee",
+                derivative,
+                OperatorCommand.of("LiquidationFeeRequest").set("liquidationFeePpm", optional(feePpm)));
+    }
+
+    /**
+     * Sets a funding period and schedule. Each time is at least a second, and at most 2^31 - 1 whole milliseconds.
+     *
+     * @param perpetual its symbol
+     * @param period    in which the whole premium is paid; null leaves it
+     * @param interval  at which the exchange pays by itself; zero ends the schedule, and null leaves it
+     * @throws E where the outcome is not known
+     */
+    public void fundingTerms(String perpetual, Duration period, Duration interval) throws E {
+        askAbout(
+                "funding terms",
+                perpetual,
+                OperatorCommand.of("FundingTermsRequest")
+                        .set("fundingPeriodMs", millis(period))
+                        .set("fundingIntervalMs", millis(interval)));
+    }
+
+    /**
+     * Sets how far a future stands from its index, from the next index price on.
+     *
+     * @param future   its symbol
+     * @param basisPpm of the index, negative for a discount; at most 10% either way
+     * @throws E where the outcome is not known
+     */
+    public void basis(String future, int basisPpm) throws E {
+        basis(future, basisPpm, ClearingTerms.ABSENT);
+    }
+
+    /**
+     * Sets a basis with another maximum than 10%.
+     *
+     * @param future      its symbol
+     * @param basisPpm    of the index, negative for a discount
+     * @param maxBasisPpm the largest to accept, at most 500,000
+     * @throws E where the outcome is not known
+     */
+    public void basis(String future, int basisPpm, int maxBasisPpm) throws E {
+        askAbout(
+                "basis",
+                future,
+                OperatorCommand.of("BasisRequest").set("basisPpm", basisPpm).set("maxBasisPpm", optional(maxBasisPpm)));
+    }
+
+    /**
      * Lets longs and shorts pay each other.
      *
      * @param perpetual its symbol
-     * @param rate      the share of their value that longs pay, such as 0.0001; null for the mean of mark less index
+     * @param rate      the share of their value that longs pay, such as 0.0001; null to pay the premium so far
      * @throws E where the outcome is not known
      */
     public void funding(String perpetual, BigDecimal rate) throws E {
         long digits = rate == null ? OperatorCommand.ABSENT : Steps.of("a rate", rate, FieldKind.RATE_DECIMALS, 1);
-        ask(
-                "the funding of " + perpetual,
-                OperatorCommand.of("FundingRequest")
-                        .set(INSTRUMENT, instrument(perpetual).id())
-                        .set("rate", digits),
-                null);
+        askAbout("funding", perpetual, OperatorCommand.of("FundingRequest").set("rate", digits));
     }
 
     /**
@@ -285,8 +337,8 @@ public final class Treasury<E extends Exception> {
     public void feeRates(int participantId, int makerFeePpm, int takerFeePpm) throws E {
         OperatorCommand command = OperatorCommand.of("FeeRatesRequest")
                 .set("participantId", participantId)
-                .set("makerFeePpm", makerFeePpm == ClearingTerms.ABSENT ? OperatorCommand.ABSENT : makerFeePpm)
-                .set("takerFeePpm", takerFeePpm == ClearingTerms.ABSENT ? OperatorCommand.ABSENT : takerFeePpm);
+                .set("makerFeePpm", optional(makerFeePpm))
+                .set("takerFeePpm", optional(takerFeePpm));
         ask("the fee rates of participant " + participantId, command, null);
     }
 
@@ -295,10 +347,38 @@ public final class Treasury<E extends Exception> {
         long units = price == null
                 ? OperatorCommand.ABSENT
                 : instrument.ticks(price) * instrument.contract().units().tickSize();
-        ask(
-                "the " + what + " of " + symbol,
-                OperatorCommand.of(message).set(INSTRUMENT, instrument.id()).set("price", units),
-                null);
+        askAbout(what, instrument, OperatorCommand.of(message).set("price", units));
+    }
+
+    private void askAbout(String what, String symbol, OperatorCommand command) throws E {
+        askAbout(what, instrument(symbol), command);
+    }
+
+    private void askAbout(String what, ClearedInstrument instrument, OperatorCommand command) throws E {
+        String subject = "the " + what + " of " + instrument.symbol();
+        command.set(INSTRUMENT, instrument.id());
+        RequestOutcome outcome = client.request(() -> client.session().command(command));
+        if (outcome.status() == RequestOutcome.Status.REFUSED && outcome.badField() != null) {
+            throw new MoneyRefusedException(subject, outcome, null, instrument);
+        }
+        isApplied(subject, outcome, null);
+    }
+
+    private static long optional(int ppm) {
+        return ppm == ClearingTerms.ABSENT ? OperatorCommand.ABSENT : ppm;
+    }
+
+    private static long millis(Duration time) {
+        if (time == null) {
+            return OperatorCommand.ABSENT;
+        }
+        if (time.isNegative()
+                || time.compareTo(Duration.ofMillis(Integer.MAX_VALUE)) > 0
+                || !time.equals(Duration.ofMillis(time.toMillis()))) {
+            throw new IllegalArgumentException("a funding period or interval must be 0 to " + Integer.MAX_VALUE
+                    + " whole milliseconds, but is " + time);
+        }
+        return time.toMillis();
     }
 
     private OperatorCommand ofAsset(String message, String symbol) throws E {
