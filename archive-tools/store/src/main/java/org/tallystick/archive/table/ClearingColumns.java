@@ -65,6 +65,11 @@ final class ClearingColumns {
                 .column("price", "mark")
                 .optional("rate_ppb", "funding rate where it was given, parts per billion", "rate")
                 .column("funding_per_lot", "what a long lot owes and a short lot is due; 0 without funding")
+                .optional(
+                        "funding_fraction",
+                        "billionths of the asset's unit that a lot owes beyond funding_per_lot, with the same sign;"
+                                + " none without a funding period")
+                .optional("scheduled_time_ns", "when scheduled funding was due, ns since the epoch", "scheduledTime")
                 .searchedByTimeAnd("instrument_id");
     }
 
@@ -133,7 +138,10 @@ final class ClearingColumns {
                         "previous_position",
                         "whole position before; none under version 3 of the rules, where the liquidation"
                                 + " account takes all")
-                .optional("charge", "what the account paid to the insurance fund; none under version 3 of the rules")
+                .optional(
+                        "charge",
+                        "what the account paid to the insurance fund, before any refund; none under version 3 of"
+                                + " the rules")
                 .optional("session_id", REPORTED_TO);
     }
 
@@ -152,8 +160,8 @@ final class ClearingColumns {
                 .column("instrument_id", DERIVATIVE)
                 .column("price", "deleveraging price")
                 .column("position", "what the liquidation account had to close; negative for a short")
-                .column("deleveraged", "the part that its order left, with the same sign")
-                .column("charges", "what the liquidated accounts paid")
+                .column("deleveraged", "the part that its orders left, with the same sign")
+                .column("charges", "what the liquidated accounts paid, before refunds")
                 .column("spent", "what the liquidation account lost beyond the charges, out of the budget")
                 .column("spent_today", "the sum of that in this UTC day")
                 .searchedByTimeAnd("instrument_id");
@@ -184,10 +192,56 @@ final class ClearingColumns {
     static Columns heldPrices() {
         return Columns.of("held_prices")
                 .column("instrument_id", DERIVATIVE)
-                .column("kind", "INDEX or MARK", "heldKind")
+                .column("kind", "INDEX, MARK or FINAL", "heldKind")
                 .column("price", "price that was rejected")
-                .column("anchor_price", "latest index or given mark that was accepted")
+                .column("anchor_price", "latest index, with any basis, or given mark that was accepted")
                 .searchedByTimeAnd("instrument_id");
+    }
+
+    static Columns settlementTerms() {
+        return Columns.of("settlement_terms")
+                .column("instrument_id", DERIVATIVE)
+                .optional(
+                        "liquidation_fee_ppm",
+                        "fee on the liquidated value, parts per million; none where the insurance fund keeps the"
+                                + " whole charge")
+                .optional(
+                        "funding_period_ms",
+                        "time in which the whole premium is paid; none for a future, and where each funding pays it")
+                .optional("funding_interval_ms", "time between scheduled fundings; none without a schedule")
+                .optional("basis_ppm", "what a future's anchor adds to each later index price, parts per million");
+    }
+
+    static Columns fundingForecasts() {
+        return Columns.of("funding_forecasts")
+                .column("instrument_id", DERIVATIVE)
+                .optional(
+                        "next_funding_time_ns",
+                        "when the next funding is due, ns since the epoch; none where the schedule was removed",
+                        "nextFundingTime")
+                .optional(
+                        "next_funding_rate_ppb",
+                        "what longs pay then if prices and phase stay as they are, parts per billion",
+                        "nextFundingRate")
+                .searchedByTimeAnd("instrument_id");
+    }
+
+    static Columns debts() {
+        return Columns.of("debts")
+                .column("asset_id", "asset")
+                .column("account_id", "account (FIX 1)")
+                .owner("participant_id", "participant whose account it is", "accountId")
+                .optional("instrument_id", "derivative whose insurance fund is owed; none for the common fund")
+                .column("kind", "why it changed", "debtCause")
+                .column("debt", "what the account owes afterwards")
+                .searchedBy("account_id, seq");
+    }
+
+    static Columns expiries() {
+        return ofAccount("expiries")
+                .column("price", "final price")
+                .column("position", "position that ended; negative for a short")
+                .optional("session_id", REPORTED_TO);
     }
 
     static Columns forgottenReferences() {

@@ -58,6 +58,10 @@ final class EventTables {
             Map.entry("liquidation_budgets", "LiquidationBudgetSet"),
             Map.entry("price_guards", "PriceGuardSet"),
             Map.entry("held_prices", "PriceHeld"),
+            Map.entry("settlement_terms", "SettlementTermsSet"),
+            Map.entry("funding_forecasts", "FundingForecast"),
+            Map.entry("debts", "DebtChanged"),
+            Map.entry("expiries", "PositionExpired"),
             Map.entry("forgotten_references", "ReferencesForgotten"),
             Map.entry("blocks", "Block(Ended|Disputed)|Node(Diverged|Agreed)"));
 

@@ -202,7 +202,7 @@ public enum ExportTable {
                     .optional("phase_reason", "why the exchange itself changed it; none where an operator did")
                     .optional("trigger_price", "price outside the band that started a volatility auction")),
     PROTECTIONS(
-            "every change of an instrument's collar and price bands, and reference prices that an operator set",
+            "every change of an instrument's collar and price bands, and reference prices that an operator or an anchor set",
             Columns.of("protections")
                     .kind("what was set")
                     .column("instrument_id", "instrument (FIX 48)")
@@ -217,7 +217,8 @@ public enum ExportTable {
                             "static_reference_price",
                             "static reference price at that moment",
                             "staticReferencePrice",
-                            "price")),
+                            "price")
+                    .optionalFlag("anchored", "true if trades no longer move both; otherwise false or none")),
     SCHEDULES(
             "changes of calendars, who follows them, overridden steps, and what each instrument will do next",
             Columns.of("schedules")
@@ -341,7 +342,7 @@ public enum ExportTable {
             ClearingColumns.marginTerms()),
     LIQUIDATION_BUDGETS("every change of a derivative's liquidation budget", ClearingColumns.budgets()),
     PRICE_GUARDS("every change of a derivative's price guard", ClearingColumns.priceGuards()),
-    HELD_PRICES("index prices and marks that the price guard rejected", ClearingColumns.heldPrices()),
+    HELD_PRICES("index, mark and final prices that the price guard rejected", ClearingColumns.heldPrices()),
     FORGOTTEN_REFERENCES("payment references that would be booked again", ClearingColumns.forgottenReferences()),
     AMENDMENTS(
             "every amendment and rename of an instrument, with all its terms afterwards",
@@ -351,6 +352,14 @@ public enum ExportTable {
             "every change of a participant's roles, or of whom it represents", DefinitionColumns.participantChanges()),
     FREEZES("every freeze and release of money", DefinitionColumns.freezes()),
     CLOSURES("every account and participant that was closed", DefinitionColumns.closures()),
+    SETTLEMENT_TERMS(
+            "a derivative's liquidation fee, funding terms and basis, as defined and after every change",
+            ClearingColumns.settlementTerms()),
+    FUNDING_FORECASTS(
+            "every change of the time or the expected rate of the next scheduled funding",
+            ClearingColumns.fundingForecasts()),
+    DEBTS("every change of what an account owes to an insurance fund", ClearingColumns.debts()),
+    EXPIRIES("positions that an expiry or a delisting ended", ClearingColumns.expiries()),
     BOOK_LEVELS(
             "levels of the books at intervals, only of books that changed; seq is the last event before the sample",
             Columns.of("book_levels")
@@ -379,7 +388,7 @@ public enum ExportTable {
      * Version of all tables together; raised with a new table, or with new columns, which are optional and at the end. Each
      * tagged term raises it by one, so that stores are migrated for it.
      */
-    public static final int VERSION = 8
+    public static final int VERSION = 9
             + (int) DataDictionary.taggedFields().stream()
                     .filter(field -> field.export() != null)
                     .count();
@@ -394,6 +403,7 @@ public enum ExportTable {
             ASSETS,
             CLEARING_TERMS,
             MARGIN_TERMS,
+            SETTLEMENT_TERMS,
             AMENDMENTS,
             DELISTINGS,
             PARTICIPANT_CHANGES,
@@ -445,6 +455,7 @@ public enum ExportTable {
                     HELD_PRICES,
                     FORGOTTEN_REFERENCES -> 9;
             case AMENDMENTS, DELISTINGS, PARTICIPANT_CHANGES, FREEZES, CLOSURES -> 10;
+            case SETTLEMENT_TERMS, FUNDING_FORECASTS, DEBTS, EXPIRIES -> 11;
             default -> compareTo(ASSETS) >= 0 && compareTo(MARGIN_CALLS) <= 0 ? 8 : 1;
         };
     }
