@@ -73,8 +73,15 @@ private:
             addedAt[2] = Codec::badFieldEncodingOffset();
         } else if constexpr (id == 710'084) {
             addedAt[3] = Codec::anchorPriceEncodingOffset();
+            addedAt[4] = Codec::liquidationFeePpmEncodingOffset();
+        } else if constexpr (id == 710'085) {
+            addedAt[4] = Codec::debtEncodingOffset();
+        } else if constexpr (id == 711'032) {
+            addedAt[4] = Codec::fundingFractionEncodingOffset();
         } else if constexpr (id == 711'041) {
             addedAt[2] = Codec::triggerPriceEncodingOffset();
+        } else if constexpr (id == 711'043) {
+            addedAt[4] = Codec::anchoredEncodingOffset();
         }
         for (unsigned later = version + 1; later <= SCHEMA_VERSION; ++later) {
             if (addedAt[later] != 0) {

@@ -42,8 +42,8 @@ public:
     /// The last call. Commands that are still unacknowledged may or may not have been applied.
     virtual void onEnded(const Ending& /*ending*/) {}
 
-    /// Every report, once and in order, before the method for its kind. Lists, alerts, liquidations and unknown
-    /// templates come only here.
+    /// Every report, once and in order, before the method for its kind. Lists, alerts, liquidations, expired
+    /// positions and unknown templates come only here.
     virtual void onReport(const entry::ReportHeader& /*header*/, const Message& /*report*/) {}
     /// In this and the next, every field can be read. Those that the message lacks are absent.
     virtual void onExecutionReport(entry::ExecutionReport& /*report*/) {}

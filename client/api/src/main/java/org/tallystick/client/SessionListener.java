@@ -240,7 +240,7 @@ public interface SessionListener {
     default void onTradeBustReport(TradeBustReportDecoder report) {}
 
     /**
-     * The exchange has liquidated or deleveraged a position in which this session traded last. No order has traded.
+     * The exchange has liquidated, deleveraged or expired a position in which this session traded last. No order has traded.
      *
      * @param report the change, its price, and what is left
      */

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.LedgerAccount;
@@ -106,6 +107,23 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     /** {@return whether the exchange has version 4 of the rules or later, so that its derivatives have {@link Safeguards}} */
     public boolean hasSafeguards() {
         return state.hasSafeguards;
+    }
+
+    /**
+     * {@return whether any collar and price bands of an instrument follow its anchor, and not its trades} Those of a derivative with
+     * an index do, from version 5 of the rules on.
+     *
+     * @param instrumentId number of the instrument
+     */
+    public boolean anchorsBands(int instrumentId) {
+        ReplicaInstrument instrument = state.instruments.get(instrumentId);
+        return state.isFair && instrument != null && instrument.index != ReplicaInstrument.ABSENT;
+    }
+
+    /** Prepares for the past events in a snapshot of the public feed. A later basis or upgrade must not apply to them. */
+    public void beforePublicSnapshot() {
+        state.isFair = false;
+        state.instruments.values().forEach(each -> each.settlementTerms = SettlementTerms.NONE);
     }
 
     /**

@@ -38,6 +38,7 @@ import org.tallystick.codecs.events.MassCancelRejectedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderChangeRejectedDecoder;
 import org.tallystick.codecs.events.OrderRejectedDecoder;
+import org.tallystick.codecs.events.PositionExpiredDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.schema.Names;
@@ -261,6 +262,11 @@ public final class DropCopy {
             }
             case DeleveragedDecoder.TEMPLATE_ID -> {
                 DeleveragedDecoder closed = new DeleveragedDecoder().wrapAndApplyHeader(event, offset, eventHeader);
+                onLiquidation(seq, closed.sessionId(), Liquidation.of(closed, ""));
+            }
+            case PositionExpiredDecoder.TEMPLATE_ID -> {
+                PositionExpiredDecoder closed =
+                        new PositionExpiredDecoder().wrapAndApplyHeader(event, offset, eventHeader);
                 onLiquidation(seq, closed.sessionId(), Liquidation.of(closed, ""));
             }
             case AlertSetDecoder.TEMPLATE_ID -> onAlert(AlertStatus.SET, event, offset);

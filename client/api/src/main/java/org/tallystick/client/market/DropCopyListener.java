@@ -66,7 +66,8 @@ public interface DropCopyListener {
     default void onTradeBustReport(int participantId, TradeBustReportDecoder report) {}
 
     /**
-     * The exchange has liquidated or deleveraged a position, under version 4 of the rules. This report takes no drop copy number,
+     * The exchange has liquidated or deleveraged a position, from version 4 of the rules on, or expired one, from version 5 on.
+     * This report takes no drop copy number,
      * because released feeds would not count it: it repeats that of the report before. A subscription that resumes after that number
      * gets it again, so recognize it by its {@code eventSeq}.
      *

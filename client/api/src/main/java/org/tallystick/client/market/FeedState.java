@@ -177,6 +177,9 @@ final class FeedState implements EventHandler {
     }
 
     void endLoad() {
+        for (ReplicaBook book : market.books()) {
+            book.protection.anchored(book.isProtected() && market.ledger().anchorsBands(book.instrumentId));
+        }
         isLoading = false;
     }
 

@@ -49,6 +49,10 @@ public final class KeptEvent {
         return new KeptEvent(this, event);
     }
 
+    long seq() {
+        return seq;
+    }
+
     byte[] event() {
         return Arrays.copyOfRange(bytes, FRAME, bytes.length);
     }

@@ -31,6 +31,7 @@ import org.tallystick.codecs.events.ClearingSetDecoder;
 import org.tallystick.codecs.events.ClockResetDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.FreezeChangedDecoder;
+import org.tallystick.codecs.events.FundingForecastDecoder;
 import org.tallystick.codecs.events.IndexSetDecoder;
 import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
@@ -52,6 +53,7 @@ import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.events.ScheduleSetDecoder;
 import org.tallystick.codecs.events.SessionCreatedDecoder;
 import org.tallystick.codecs.events.SessionRemovedDecoder;
+import org.tallystick.codecs.events.SettlementTermsSetDecoder;
 import org.tallystick.codecs.events.TraderStatusChangedDecoder;
 import org.tallystick.codecs.types.AlertStateDecoder;
 import org.tallystick.codecs.types.MarkKind;
@@ -68,6 +70,7 @@ public final class KeptEvents {
     // Set apart the ids of one template's keys.
     private static final long OF_FUNDING = 1L << Integer.SIZE;
     private static final long OF_ANCHOR = 2L << Integer.SIZE;
+    private static final long SECOND_TERMS = 1L << Integer.SIZE;
     private static final long OF_OPERATOR = 1L << Integer.SIZE;
     private static final long OF_SESSION = 2L << Integer.SIZE;
 
@@ -85,6 +88,8 @@ public final class KeptEvents {
         MarginTermsSetDecoder.TEMPLATE_ID,
         PriceGuardSetDecoder.TEMPLATE_ID,
         LiquidationBudgetSetDecoder.TEMPLATE_ID,
+        SettlementTermsSetDecoder.TEMPLATE_ID,
+        FundingForecastDecoder.TEMPLATE_ID,
         IndexSetDecoder.TEMPLATE_ID,
         PhaseChangedDecoder.TEMPLATE_ID,
         MarkSetDecoder.TEMPLATE_ID,
@@ -169,6 +174,7 @@ public final class KeptEvents {
                 MarkSetDecoder mark = new MarkSetDecoder().wrapAndApplyHeader(buffer, offset, header);
                 yield new EventKey(templateId, mark.instrumentId() + slotOf(mark.markKind()));
             }
+            case SettlementTermsSetDecoder.TEMPLATE_ID -> keyOfTerms(idOf("instrumentId", templateId, buffer, offset));
             case InstrumentDelistedDecoder.TEMPLATE_ID,
                     AccountClosedDecoder.TEMPLATE_ID,
                     ParticipantClosedDecoder.TEMPLATE_ID,
@@ -194,6 +200,7 @@ public final class KeptEvents {
             int id = idOf("instrumentId", templateId, buffer, offset);
             remove(id, OF_INSTRUMENT);
             remove(id, OLDER_DEFINITION);
+            remove(id + SECOND_TERMS, SettlementTermsSetDecoder.TEMPLATE_ID);
             remove(id + OF_FUNDING, MarkSetDecoder.TEMPLATE_ID);
             remove(id + OF_ANCHOR, MarkSetDecoder.TEMPLATE_ID);
         } else if (templateId == AccountClosedDecoder.TEMPLATE_ID) {
@@ -248,6 +255,20 @@ public final class KeptEvents {
             case GIVEN, UPGRADE -> ledger.hasSafeguards() ? OF_ANCHOR : 0;
             default -> 0;
         };
+    }
+
+    /** The terms that gave the last index its basis outlive later ones. So there are two keys, and new terms take the other. */
+    private EventKey keyOfTerms(int instrumentId) {
+        EventKey first = new EventKey(SettlementTermsSetDecoder.TEMPLATE_ID, instrumentId);
+        EventKey second = new EventKey(SettlementTermsSetDecoder.TEMPLATE_ID, instrumentId + SECOND_TERMS);
+        long indexSeq = seqBefore(new EventKey(IndexSetDecoder.TEMPLATE_ID, instrumentId), Long.MAX_VALUE);
+        return seqBefore(first, indexSeq) > seqBefore(second, indexSeq) ? second : first;
+    }
+
+    /** The number of a kept event; 0 unless there is one before that end. */
+    private long seqBefore(EventKey key, long endSeq) {
+        KeptEvent event = byKey.get(key);
+        return event == null || event.seq() >= endSeq ? 0 : event.seq();
     }
 
     private EventKey keepIf(boolean holds, EventKey key) {

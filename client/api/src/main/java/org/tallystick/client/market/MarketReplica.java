@@ -159,7 +159,9 @@ public final class MarketReplica {
                 long price = referencePrice
                         .wrapAndApplyHeader(buffer, offset, header)
                         .price();
-                book(referencePrice.instrumentId()).protection.references(price, price);
+                ReplicaBook book = book(referencePrice.instrumentId());
+                book.protection.references(price, price);
+                book.protection.anchored(referencePrice.anchored() == 1);
             }
             case NextPhaseSetDecoder.TEMPLATE_ID ->
                 book(nextPhase.wrapAndApplyHeader(buffer, offset, header).instrumentId()).nextPhase =

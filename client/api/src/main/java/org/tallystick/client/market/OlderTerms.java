@@ -11,16 +11,30 @@ import org.tallystick.codecs.events.ClearingSetDecoder;
 import org.tallystick.codecs.events.ClearingSetEncoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderEncoder;
+import org.tallystick.codecs.types.OrderTermsEncoder;
+import org.tallystick.codecs.types.Standing;
 
 /**
  * Definitions for readers without {@code MarginTermsSet} and {@code InstrumentAmended}, which have no other source of
- * an instrument's parameters.
+ * an instrument's parameters; and the order attributes in an older reader's snapshot.
  */
 final class OlderTerms {
     /** The schema version that brought both. */
     static final int REPLACEABLE_SINCE = 3;
 
+    private static final int AT_BAND_SINCE = 4;
+
     private OlderTerms() {}
+
+    /** The attributes of an order that has some, with the working state that the reader's events would have given it. */
+    static byte[] attributes(ReplicaOrder order, int schemaVersion) {
+        byte[] bytes = order.terms().buffer().byteArray();
+        if (schemaVersion < AT_BAND_SINCE && order.standing() == Standing.AT_BAND) {
+            bytes = bytes.clone();
+            new OrderTermsEncoder().wrap(new UnsafeBuffer(bytes), 0).standing(Standing.ELECTED);
+        }
+        return bytes;
+    }
 
     /** An outdated {@code ClearingSet} with the current parameters, and any other event as it is. */
     static byte[] update(byte[] event, LedgerView ledger) {

@@ -9,6 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.events.PhaseChangedEncoder;
+import org.tallystick.codecs.events.ReferencePriceSetEncoder;
 import org.tallystick.codecs.events.RulesUpgradedEncoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
@@ -45,6 +46,7 @@ final class PublicItems {
     private final EntryChangedEncoder entry = new EntryChangedEncoder();
     private final PublicTradeEncoder trade = new PublicTradeEncoder();
     private final BandsEncoder bands = new BandsEncoder();
+    private final ReferencePriceSetEncoder reference = new ReferencePriceSetEncoder();
     private final BookChecksumEncoder checksum = new BookChecksumEncoder();
     private final NewerEventEncoder newer = new NewerEventEncoder();
     private final MessageVersions versions = MessageVersions.events();
@@ -155,6 +157,15 @@ final class PublicItems {
                 .phaseReason(PhaseReason.NULL_VAL);
         add(newer).sinceVersion(OlderTerms.REPLACEABLE_SINCE);
         add(checksum).checksum(checksums.of(book) ^ 1).instrumentId(book.instrumentId);
+    }
+
+    /** A reader that knows no anchored bands moves them with each trade. This moves them back. */
+    void anchorForOlder(ReplicaBook book) {
+        add(newer).sinceVersion(ReferencePriceSetEncoder.anchoredSinceVersion());
+        add(reference)
+                .instrumentId(book.instrumentId)
+                .price(book.referencePrice())
+                .anchored((short) 1);
     }
 
     void rules(int version, int previous) {

@@ -15,6 +15,7 @@ import org.tallystick.codecs.events.ClearingSetDecoder;
 import org.tallystick.codecs.events.ClockResetDecoder;
 import org.tallystick.codecs.events.ExchangeRestoredDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.FundingForecastDecoder;
 import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.IndexSetDecoder;
 import org.tallystick.codecs.events.InstrumentAmendedDecoder;
@@ -31,6 +32,7 @@ import org.tallystick.codecs.events.PriceHeldDecoder;
 import org.tallystick.codecs.events.ProtectionSetDecoder;
 import org.tallystick.codecs.events.ReferencePriceSetDecoder;
 import org.tallystick.codecs.events.RulesUpgradedDecoder;
+import org.tallystick.codecs.events.SettlementTermsSetDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.feed.BookChecksumEncoder;
@@ -49,9 +51,11 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TradeDecoder trade = new TradeDecoder();
     private final List<ReplicaBook> banded = new ArrayList<>();
+    private final List<ReplicaBook> tradedWhileAnchored = new ArrayList<>();
     private ReplicaBook changed;
     private int entriesBegin;
     private int entriesEnd;
+    private int anchorsEnd;
 
     Consumer<DirectBuffer> sink = packet -> {};
     long packetSeq;
@@ -94,6 +98,8 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
                     PriceGuardSetDecoder.TEMPLATE_ID,
                     ClockResetDecoder.TEMPLATE_ID,
                     LiquidationBudgetSetDecoder.TEMPLATE_ID,
+                    SettlementTermsSetDecoder.TEMPLATE_ID,
+                    FundingForecastDecoder.TEMPLATE_ID,
                     ExchangeRestoredDecoder.TEMPLATE_ID,
                     IndexSetDecoder.TEMPLATE_ID -> true;
             default -> false;
@@ -106,6 +112,7 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
         changed = null;
         entriesBegin = 0;
         entriesEnd = 0;
+        anchorsEnd = 0;
     }
 
     @Override
@@ -114,7 +121,10 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
             items.trade(trade.wrapAndApplyHeader(buffer, offset, header));
             ReplicaBook book = state.market.book(trade.instrumentId());
             if (book.isProtected()) {
-                noteBands(book);
+                note(banded, book);
+                if (book.protection.isAnchored()) {
+                    note(tradedWhileAnchored, book);
+                }
             }
         } else if (templateId == TradeBustedDecoder.TEMPLATE_ID) {
             items.bust(new TradeBustedDecoder().wrapAndApplyHeader(buffer, offset, header));
@@ -123,7 +133,7 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
         } else if (isPublic(templateId)) {
             items.event(buffer, offset, length);
             if (templateId == ProtectionSetDecoder.TEMPLATE_ID || templateId == ReferencePriceSetDecoder.TEMPLATE_ID) {
-                noteBands(state.market.book(EventKey.idOf("instrumentId", templateId, buffer, offset)));
+                note(banded, state.market.book(EventKey.idOf("instrumentId", templateId, buffer, offset)));
             } else if (templateId == InstrumentAmendedDecoder.TEMPLATE_ID) {
                 InstrumentAmendedDecoder event =
                         new InstrumentAmendedDecoder().wrapAndApplyHeader(buffer, offset, header);
@@ -147,9 +157,9 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
         }
     }
 
-    private void noteBands(ReplicaBook book) {
-        if (banded.isEmpty() || !banded.get(banded.size() - 1).equals(book)) {
-            banded.add(book);
+    private static void note(List<ReplicaBook> books, ReplicaBook book) {
+        if (books.isEmpty() || !books.get(books.size() - 1).equals(book)) {
+            books.add(book);
         }
     }
 
@@ -171,6 +181,10 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
     public void onCommit(FrameHeaderDecoder frame) {
         if (items.length() == 0) {
             return;
+        }
+        anchorsEnd = entriesEnd;
+        if (!tradedWhileAnchored.isEmpty()) {
+            addAnchors();
         }
         for (var instrument : banded) {
             if (!instrument.isDelisted) {
@@ -196,9 +210,26 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
         }
     }
 
-    /** The items of the last transaction that change entries. */
-    DirectBuffer entries() {
-        return items.between(entriesBegin, entriesEnd);
+    /** They come right after the entries, so that an older reader's view gets both in one piece. */
+    private void addAnchors() {
+        if (changed == null) {
+            entriesBegin = items.length();
+            entriesEnd = entriesBegin;
+        }
+        for (ReplicaBook book : tradedWhileAnchored) {
+            if (!book.isDelisted && book.protection.isAnchored()) {
+                items.anchorForOlder(book);
+            }
+        }
+        tradedWhileAnchored.clear();
+        anchorsEnd = items.length();
+    }
+
+    /** The items of the last transaction that change entries, and those that keep an older reader's bands anchored. */
+    DirectBuffer entries(int schemaVersion) {
+        return items.between(
+                entriesBegin,
+                schemaVersion < ReferencePriceSetDecoder.anchoredSinceVersion() ? anchorsEnd : entriesEnd);
     }
 
     /** Takes time in proportion to the entries. */

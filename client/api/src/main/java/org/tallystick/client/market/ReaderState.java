@@ -247,7 +247,16 @@ public final class ReaderState {
 
     /** {@return the public feed's items for the entries that a transaction has changed, during a tap's commit} */
     public DirectBuffer changedEntries() {
-        return packets.entries();
+        return changedEntries(Rules.NEWEST.schemaVersion());
+    }
+
+    /**
+     * {@return the same, with any substitutes that an older reader needs after them} It is valid until the next call.
+     *
+     * @param schemaVersion that the reader knows
+     */
+    public DirectBuffer changedEntries(int schemaVersion) {
+        return packets.entries(schemaVersion);
     }
 
     /**

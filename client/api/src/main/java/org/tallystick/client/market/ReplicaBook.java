@@ -89,6 +89,7 @@ public final class ReplicaBook {
         protection = new PriceProtection(tickSize);
         protection.set(old.settings());
         protection.references(old.reference(), old.staticReference());
+        protection.anchored(old.isAnchored());
     }
 
     void rest(ReplicaOrder order) {
@@ -182,6 +183,7 @@ public final class ReplicaBook {
 
     void protect(PriceProtection.Settings settings) {
         protection.set(settings);
+        protection.anchored(false);
         hasSettings = !settings.equals(PriceProtection.Settings.NONE);
     }
 
@@ -213,7 +215,7 @@ public final class ReplicaBook {
         nextPhase = null;
     }
 
-    /** Whether trades move its reference prices. */
+    /** Whether it has a collar, bands or reference prices. */
     boolean isProtected() {
         return hasSettings || protection.reference() != PriceProtection.ABSENT;
     }

@@ -79,7 +79,7 @@ final class SavedFeed {
             }
             out.writeInt(state.market.books().size());
             for (ReplicaBook book : state.market.books()) {
-                write(out, book, isOwn, isWhole);
+                write(out, book, isOwn, isWhole, version);
             }
             List<AccountPosition> positions = state.positions.all().stream()
                     .filter(each -> isOwn.test(each.accountId()))
@@ -249,7 +249,7 @@ final class SavedFeed {
         }
     }
 
-    private static void write(DataOutput out, ReplicaBook book, IntPredicate isOwn, boolean isWhole)
+    private static void write(DataOutput out, ReplicaBook book, IntPredicate isOwn, boolean isWhole, int version)
             throws IOException {
         List<ReplicaOrder> orders = book.waitingOrders();
         orders.removeIf(order -> !isOwn.test(order.accountId));
@@ -261,7 +261,8 @@ final class SavedFeed {
                     out,
                     isOwn.test(order.accountId)
                             ? order
-                            : other.anonymous(book, order.entryId, order.side, order.price, order.displayedQty));
+                            : other.anonymous(book, order.entryId, order.side, order.price, order.displayedQty),
+                    version);
             out.writeLong(order.entryId);
         }
         out.writeShort(book.phase.value());
@@ -307,7 +308,7 @@ final class SavedFeed {
         state.loadPhase(book, phase);
     }
 
-    private static void write(DataOutput out, ReplicaOrder order) throws IOException {
+    private static void write(DataOutput out, ReplicaOrder order, int version) throws IOException {
         put(out, order.orderId, order.clOrdId, order.price, order.leavesQty, order.displayedQty, order.cumQty);
         out.writeInt(order.accountId);
         out.writeInt(order.sessionId);
@@ -318,7 +319,7 @@ final class SavedFeed {
         TaggedTerms tagged = order.taggedTerms();
         out.writeByte(tagged != null ? WITH_TAGGED_TERMS : order.terms() != null ? WITH_TERMS : 0);
         if (order.terms() != null) {
-            out.write(order.terms().buffer().byteArray());
+            out.write(OlderTerms.attributes(order, version));
         }
         if (tagged != null) {
             byte[] group = new byte[tagged.length()];

@@ -191,6 +191,7 @@ final class ViewUpdates {
         state.checkBetweenTransactions();
         state.isApplying = true;
         state.beginLoad(FeedState.PUBLIC, eventsIn(items, end));
+        state.market.ledger().beforePublicSnapshot();
         state.isApplying = false;
         try {
             return applyPublic(packetSeq, timeNs, items, 0, end);

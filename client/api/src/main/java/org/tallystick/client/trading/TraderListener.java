@@ -57,7 +57,7 @@ public interface TraderListener extends DialogListener {
         Callbacks.warn("a trade was busted: " + bust);
     }
 
-    /** The exchange has liquidated or deleveraged a position in which this session traded last. By default, this is logged. */
+    /** The exchange has liquidated, deleveraged or expired a position in which this session traded last. By default, this is logged. */
     default void onLiquidation(Liquidation liquidation) {
         Callbacks.warn("the exchange reduced a position: " + liquidation);
     }

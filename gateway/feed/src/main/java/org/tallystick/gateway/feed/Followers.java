@@ -38,6 +38,7 @@ final class Followers implements EventHandler {
     private static final class Follower {
         private final Recipient session;
         private final int participantId;
+        private final int schemaVersion;
         private ExpandableArrayBuffer frames = new ExpandableArrayBuffer();
         private int end;
 
@@ -56,9 +57,8 @@ final class Followers implements EventHandler {
             this.session = session;
             participantId = session.participantId();
             toldSeq = state.feed().seq();
-            older = session.schemaVersion() > MessageVersions.LAST_UNSTATED
-                    ? null
-                    : new OlderView(state, participantId);
+            schemaVersion = session.schemaVersion();
+            older = schemaVersion > MessageVersions.LAST_UNSTATED ? null : new OlderView(state, participantId);
         }
 
         void open() {
@@ -138,9 +138,9 @@ final class Followers implements EventHandler {
         if (all.isEmpty()) {
             return;
         }
-        DirectBuffer entries = state.changedEntries();
         int cause = feed.names().session(frame.causeSessionId()).participantId();
         for (Follower each : all) {
+            DirectBuffer entries = state.changedEntries(each.schemaVersion);
             if ((each.begin != NONE || entries.capacity() > 0) && !each.mustClose()) {
                 finish(each, entries);
                 if (cause == each.participantId) {

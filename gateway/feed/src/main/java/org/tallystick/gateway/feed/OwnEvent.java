@@ -38,8 +38,15 @@ final class OwnEvent {
     private static final int NOBODY = Name.NO_PARTICIPANT;
 
     /** Events about money that a participant's history keeps beside its reports. */
-    private static final List<String> OF_ACCOUNT =
-            List.of("PositionChanged", "ClosedOut", "Deleveraged", "MarginCalled", "LossUnpaid", "HaircutApplied");
+    private static final List<String> OF_ACCOUNT = List.of(
+            "PositionChanged",
+            "ClosedOut",
+            "Deleveraged",
+            "MarginCalled",
+            "LossUnpaid",
+            "HaircutApplied",
+            "DebtChanged",
+            "PositionExpired");
 
     /** A rejected request may name the account of another participant, so the session decides. */
     private static final List<String> OF_SESSION = List.of(
