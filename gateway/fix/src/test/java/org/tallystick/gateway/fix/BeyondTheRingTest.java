@@ -16,9 +16,16 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.client.GenesisParameters;
+import org.tallystick.client.clearing.Treasury;
+import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.ClearingKind;
+import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.embedded.EmbeddedConfig;
 
 /** Reports that a session's ring has dropped come from its participant's history. */
@@ -161,6 +168,65 @@ class BeyondTheRingTest {
             buyer.logOut();
             buyer.logOn(second).send("2", "7=4|16=4");
             assertEquals(body(liquidated), body(buyer.expect("34=4|43=Y")));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FinalPriceRequest", "DelistRequest"})
+    void theEndOfADerivativeIsAFillEvenAfterItsSymbolIsReused(String command) throws IOException {
+        String symbol = "END" + command.charAt(0);
+        int instrumentId = defineFuture(symbol);
+        String fill = "35=8|34=4|37=L*|150=F|39=2|55=" + symbol + "|32=1.5|31=10.25|58=EXPIRY: the position is now 0.0";
+        try (RawFixClient buyer = venue.client("B" + symbol).logOn(withoutFeed);
+                RawFixClient seller = venue.client("S" + symbol).logOn(first);
+                RawFixClient drop = venue.client("B" + symbol + ".drop").logOn(second)) {
+            String order = "11=p|55=" + symbol + "|38=1.5|40=2|44=10|60=" + RawFixClient.now();
+            buyer.send("D", order + "|54=1");
+            seller.send("D", order + "|54=2");
+            for (RawFixClient each : List.of(buyer, seller, drop)) {
+                each.expect("150=0");
+                each.expect("150=F");
+            }
+            seller.logOut();
+
+            venue.operate(session -> session.command(OperatorCommand.of(command)
+                    .set("instrumentId", instrumentId)
+                    .set("price", 1025)));
+            venue.operate(session ->
+                    session.defineInstrument(instrumentId + 1, symbol, "", InstrumentKind.SPOT, 4, 1, 3, 1, 1, 1000));
+
+            String sold = body(buyer.expect(fill + "|54=2"));
+            assertEquals(sold, body(drop.expect(fill)));
+            drop.logOut();
+            enter(buyer, 1, "1");
+            FixGateway restarted = venue.start();
+            seller.logOn(restarted).send("2", "7=5|16=5");
+            seller.expect(fill.replace("34=4", "34=5") + "|54=1|43=Y");
+            buyer.logOut();
+            for (RawFixClient each : List.of(buyer, drop)) {
+                each.logOn(restarted).send("2", "7=4|16=4");
+                String resent = each.read();
+                // The drop copy also catches up on the later orders.
+                while (!resent.contains("|43=Y|")) {
+                    resent = each.read();
+                }
+                assertEquals(sold, body(resent));
+            }
+        }
+    }
+
+    /** Prices have two decimals, and quantities one. Its traders are the symbol with B and S before it. */
+    private static int defineFuture(String symbol) {
+        try (MarketSetup market = MarketSetup.on(venue.admin())) {
+            List<ClearingTerms.Tier> tiers = List.of(new ClearingTerms.Tier(0, 100_000, 50_000));
+            int asset = market.asset("EUR", 3).id();
+            market.instrument(symbol, 2, 1, 1, 1, ClearingTerms.derivative(ClearingKind.FUTURE, asset, 0, 0, tiers));
+            market.treasury().mark(symbol, BigDecimal.TEN);
+            for (String name : List.of("B" + symbol, "S" + symbol)) {
+                int account = market.trader(name).funds().accountId();
+                market.treasury().deposit("EUR", account, BigDecimal.TEN, Treasury.NO_REFERENCE);
+            }
+            return market.treasury().ledger().instrument(symbol).id();
         }
     }
 

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.client.clearing.Asset;
+import org.tallystick.client.clearing.Balance;
 import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.trading.Tradable;
@@ -55,6 +56,17 @@ public final class ListAnswers {
 
     private static final int SECURITIES_PER_MESSAGE = 100;
     private static final int ATTRIBUTE_AS_TEXT = 99;
+
+    /** A position, and its account's money in the quote asset. That is null if the instrument is not cleared. */
+    public record Holding(AccountPosition position, Balance money) {
+        public int accountId() {
+            return position.accountId();
+        }
+
+        public int instrumentId() {
+            return position.book().instrumentId();
+        }
+    }
 
     private ListAnswers() {}
 
@@ -116,18 +128,15 @@ public final class ListAnswers {
 
     /** Responds to a RequestForPositions with an acknowledgement, and a report for each position. */
     public static List<FixBody> positions(
-            Message request,
-            List<AccountPosition> positions,
-            ListedReference reference,
-            String participant,
-            String id) {
+            Message request, List<Holding> positions, ListedReference reference, String participant, String id) {
         int result =
                 positions.isEmpty() ? PosReqResult.NO_POSITIONS_FOUND_THAT_MATCH_CRITERIA : PosReqResult.VALID_REQUEST;
         List<FixBody> messages = new ArrayList<>();
         messages.add(begin(MsgType.REQUEST_FOR_POSITIONS_ACK, request, id, positions.size(), result, participant)
                 .add(PosReqStatus.FIELD, PosReqStatus.COMPLETED)
                 .add(Account.FIELD, FixFields.echo(FixFields.get(request, Account.FIELD))));
-        for (AccountPosition position : positions) {
+        for (Holding holding : positions) {
+            AccountPosition position = holding.position();
             ReplicaBook book = position.book();
             BigDecimal quantity = position.quantity();
             messages.add(begin(
@@ -153,9 +162,22 @@ public final class ListAnswers {
                     .add(ShortQty.FIELD, quantity.negate().max(BigDecimal.ZERO).toPlainString())
                     .add(NoPosAmt.FIELD, 1)
                     .add(PosAmtType.FIELD, PosAmtType.CASH_AMOUNT)
-                    .add(PosAmt.FIELD, position.cash().toPlainString()));
+                    .add(PosAmt.FIELD, position.cash().toPlainString())
+                    .add(Text.FIELD, textOf(holding.money())));
         }
         return messages;
+    }
+
+    /** Further entries of NoPosAmt(753) would mislead a client that reads only one. */
+    private static String textOf(Balance money) {
+        return money == null
+                ? null
+                : "currency=%s balance=%s available=%s debt=%s"
+                        .formatted(
+                                money.asset().symbol(),
+                                money.balance().toPlainString(),
+                                money.available().toPlainString(),
+                                money.debt().toPlainString());
     }
 
     private static FixBody begin(String type, Message request, String id, int count, int result, String participant) {

@@ -2,6 +2,7 @@ package org.tallystick.gateway.fix.message;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.tallystick.client.trading.NameDirectory;
@@ -14,9 +15,14 @@ public final class ListedReference {
     /** Stands for an instrument that does not exist, as a rejected order of another interface may name. */
     private static final Tradable UNKNOWN = Tradable.named(0, FixFields.NO_SYMBOL);
 
+    private static final int MOST_DELISTED = 1024;
+
     public final NameDirectory names = new NameDirectory();
 
     private final Int2ObjectHashMap<InstrumentFacts> facts = new Int2ObjectHashMap<>();
+
+    /** The labels of the listed instruments and of those delisted last, without an account. The stalest come first. */
+    private final Map<Integer, ReportLabels> lastListed = new LinkedHashMap<>();
 
     /** Ends the rejection text for an unknown symbol, which another shard may have. */
     private final String place;
@@ -59,6 +65,14 @@ public final class ListedReference {
     /** Forgets what it has derived from the last reading of the instruments. */
     public void onInstrumentsRead() {
         facts.clear();
+        Collection<Tradable> listed = names.instruments().all();
+        for (Tradable each : listed) {
+            lastListed.remove(each.id());
+            lastListed.put(each.id(), new ReportLabels(each, names.quoteAsset(each.id()), null));
+        }
+        while (lastListed.size() > listed.size() + MOST_DELISTED) {
+            lastListed.remove(lastListed.keySet().iterator().next());
+        }
     }
 
     /** 0 for a name that is not listed. */
@@ -123,6 +137,17 @@ public final class ListedReference {
             report.label(listed);
         }
         return isComplete(listed);
+    }
+
+    /** The same for a recently delisted instrument, so that the fill that ends a position does not depend on the history. */
+    public boolean labelDelisted(ExchangeReport report) {
+        ReportLabels last = lastListed.get(report.subject().instrumentId());
+        String account = accountName(report.subject().accountId());
+        if (last == null || account == null) {
+            return false;
+        }
+        report.label(new ReportLabels(last.security(), last.feeAsset(), account));
+        return true;
     }
 
     /** Whether the prices and quantities of a report can be written. */

@@ -170,7 +170,12 @@ public final class OrderCommands {
                 && last.execution().leavesQty() > 0
                 && reported.tickSize() > 0
                 && reported.symbol().equals(FixFields.get(request, FixFields.SYMBOL));
-        return isMeant ? reported : reference.security(request);
+        if (!isMeant) {
+            return reference.security(request);
+        }
+        // The order may have outlived the tick of its last report.
+        Tradable listed = reference.security(reported.id());
+        return listed.id() == 0 ? reported : listed;
     }
 
     private ChangeBuilder name(Message request, int tag) {

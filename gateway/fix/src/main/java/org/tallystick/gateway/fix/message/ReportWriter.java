@@ -4,6 +4,8 @@ import java.math.BigDecimal;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongUnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.client.clearing.Asset;
@@ -36,10 +38,12 @@ import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TrailUnit;
+import quickfix.FieldMap;
 import quickfix.field.Account;
 import quickfix.field.AvgPx;
 import quickfix.field.CumQty;
 import quickfix.field.CxlRejReason;
+import quickfix.field.Designation;
 import quickfix.field.ExecID;
 import quickfix.field.ExecRefID;
 import quickfix.field.ExecRestatementReason;
@@ -72,6 +76,7 @@ public final class ReportWriter {
 
     private static final char TRADE_CANCEL = 'H';
     private static final char CALCULATED = 'B';
+    private static final Pattern LIQUIDATION_ID = Pattern.compile("L([1-9]\\d{0,17})(-\\w+)?");
 
     private final ListedReference reference;
     private final RecentOrders recent;
@@ -119,7 +124,7 @@ public final class ReportWriter {
     private static FixBody withheld(ExchangeReport report) {
         ExecutionReportDecoder order = report.execution();
         String what = order == null
-                ? "a bust or liquidation"
+                ? "a bust, liquidation or expiry"
                 : "the report " + order.execType() + " of the order " + RecentOrders.clOrdIdOf(order);
         return FixBody.news(
                 "Reports may be missing",
@@ -311,7 +316,7 @@ public final class ReportWriter {
     /** ExecRestatementReason(378): repricing, partial decline, or the market's option. */
     static int restatement(RestateReason reason) {
         return switch (reason) {
-            case REPEGGED, TRAILED -> 3;
+            case REPEGGED, TRAILED, AMENDED -> 3;
             case NULL_VAL, DECREMENTED, OTHER_FILLED, POSITION_REDUCED -> 5;
             default -> 8;
         };
@@ -398,15 +403,46 @@ public final class ReportWriter {
 
     /** Firms keep positions from fills, so it is the only fill of an order that they did not send. */
     private FixBody liquidation(ExchangeReport report) {
+        long charge = report.liquidation().charge();
+        FixBody body = closingOrder(report, ExecType.TRADE);
+        return charge == 0 ? body : charge(body, report, charge, "charge before refund");
+    }
+
+    /** The status of that order, whose fee is what the liquidation has cost in the end. */
+    public FixBody liquidationStatus(ExchangeReport report, long refund) {
+        long charge = report.liquidation().charge();
+        FixBody body = closingOrder(report, ExecType.ORDER_STATUS);
+        return charge == 0 ? body : charge(body, report, charge - refund, "charge after refund");
+    }
+
+    /** The event of the liquidation, deleveraging or expiry that a status request names; 0 if it names none. */
+    public long liquidationSeqOf(FieldMap request) {
+        Matcher id = LIQUIDATION_ID.matcher(FixFields.get(request, OrderID.FIELD, ""));
+        long eventSeq = id.matches() ? Long.parseLong(id.group(1)) : 0;
+        return eventSeq > 0 && id.group().equals(closingOrderId(eventSeq)) ? eventSeq : 0;
+    }
+
+    private String closingOrderId(long eventSeq) {
+        return "L" + eventId(eventSeq);
+    }
+
+    /** Clients parse Text(58), so the remark is in the report's other stock tag for free text. */
+    private FixBody charge(FixBody body, ExchangeReport report, long amount, String remark) {
+        return fee(
+                body.add(Designation.FIELD, remark), reference.labelsOf(report).feeAsset(), amount, MiscFeeType.OTHER);
+    }
+
+    private FixBody closingOrder(ExchangeReport report, ExecType execType) {
+        boolean isFill = execType == ExecType.TRADE;
         LiquidationReportDecoder stated = report.liquidation();
         Tradable security = reference.labelsOf(report).security();
         Liquidation closed = Liquidation.of(stated, security.symbol());
         String quantity = new BigDecimal(closed.change().abs(), security.qtyDecimals()).toPlainString();
         String left = new BigDecimal(closed.position(), security.qtyDecimals()).toPlainString();
-        FixBody body = new FixBody(MsgType.EXECUTION_REPORT)
-                .add(OrderID.FIELD, "L" + eventId(stated.eventSeq()))
-                .add(ExecID.FIELD, eventId(stated.eventSeq()))
-                .add(FixFields.EXEC_TYPE, (char) ExecType.TRADE.value())
+        return new FixBody(MsgType.EXECUTION_REPORT)
+                .add(OrderID.FIELD, closingOrderId(stated.eventSeq()))
+                .add(ExecID.FIELD, isFill ? eventId(stated.eventSeq()) : STATUS)
+                .add(FixFields.EXEC_TYPE, (char) execType.value())
                 .add(FixFields.ORD_STATUS, (char) OrdStatus.FILLED.value())
                 .add(Account.FIELD, reference.labelsOf(report).account())
                 .add(FixFields.SYMBOL, closed.symbol())
@@ -414,18 +450,13 @@ public final class ReportWriter {
                 .add(FixFields.ORDER_QTY, quantity)
                 .add(FixFields.ORD_TYPE, FixOrderType.MARKET.code)
                 .add(PositionEffect.FIELD, PositionEffect.CLOSE)
-                .add(LastQty.FIELD, quantity)
-                .decimal(LastPx.FIELD, closed.price(), security.priceDecimals())
+                .add(LastQty.FIELD, isFill ? quantity : null)
+                .decimal(LastPx.FIELD, isFill ? closed.price() : ABSENT, security.priceDecimals())
                 .add(LeavesQty.FIELD, 0)
                 .add(CumQty.FIELD, quantity)
                 .decimal(AvgPx.FIELD, closed.price(), security.priceDecimals())
                 .time(TransactTime.FIELD, report.timeMs())
                 .add(Text.FIELD, closed.cause() + ": the position is now " + left);
-        return fee(
-                body,
-                reference.labelsOf(report).feeAsset(),
-                closed.charge() == 0 ? ABSENT : closed.charge(),
-                MiscFeeType.OTHER);
     }
 
     /** A bust leaves the order as it is, and its report does not say how that is. */

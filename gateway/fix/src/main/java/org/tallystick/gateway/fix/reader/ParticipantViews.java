@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.OrderHistory;
@@ -22,6 +23,7 @@ import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.codecs.internal.Sleeper;
 import org.tallystick.gateway.fix.message.ExchangeReport;
 import org.tallystick.gateway.fix.message.FillSums;
+import org.tallystick.gateway.fix.message.ListAnswers.Holding;
 import org.tallystick.gateway.fix.message.ReportLabels;
 
 /**
@@ -98,10 +100,7 @@ public final class ParticipantViews implements AutoCloseable {
     /** The labels that the history has for a report of a delisted instrument or a closed account. */
     public ReportLabels labels(int participantId, ExchangeReport report) {
         ExchangeReport.Subject ids = report.subject();
-        MarketFeed history = new MarketFeed();
-        if (!config().feeds().isEmpty()) {
-            history.viewOf(participantId).startAt(report.hasPosition() ? report.eventSeq() : 1);
-        }
+        MarketFeed history = history(participantId, report.hasPosition() ? report.eventSeq() : 1);
         AtomicReference<ReportLabels> found = new AtomicReference<>();
         history.dropCopy().subscribe(participantId, new ReportCollector(history, past -> {
             if (ids.equals(past.subject())) {
@@ -117,23 +116,46 @@ public final class ParticipantViews implements AutoCloseable {
         }
     }
 
+    /** A feed that is not connected yet. Without a feed process, it reads the event stream from its beginning. */
+    MarketFeed history(int participantId, long fromSeq) {
+        return config().feeds().isEmpty()
+                ? new MarketFeed()
+                : new MarketFeed().viewOf(participantId).startAt(fromSeq);
+    }
+
     /** The positions of a participant's accounts, after an event or later. Without a feed process, those of all accounts. */
-    public List<AccountPosition> positions(int participantId, long includedSeq) {
+    public List<Holding> positions(int participantId, long includedSeq) {
         if (config().feeds().isEmpty()) {
             return allPositions(includedSeq);
         }
         try (MarketFeed feed = new MarketFeed().viewOf(participantId).connect(config())) {
             await(feed, () -> feed.isCaughtUp() && feed.seq() >= includedSeq, deadlineNs());
-            return List.copyOf(feed.positions().all());
+            return holdings(feed);
         }
     }
 
     /** Reads on from where the last call stopped, so that only the first one costs more on an old exchange. */
-    private synchronized List<AccountPosition> allPositions(long includedSeq) {
+    private synchronized List<Holding> allPositions(long includedSeq) {
         try (MarketFeed feed = wholeMarket.connect(config())) {
             await(feed, () -> feed.isCaughtUp() && feed.seq() >= includedSeq, deadlineNs());
-            return feed.positions().all().stream().map(AccountPosition::copy).toList();
+            return holdings(feed);
         }
+    }
+
+    private static List<Holding> holdings(MarketFeed feed) {
+        List<Holding> holdings = new ArrayList<>();
+        for (AccountPosition position : feed.positions().all()) {
+            ClearedInstrument cleared = feed.ledger().instrument(position.book().instrumentId());
+            holdings.add(new Holding(
+                    position.copy(),
+                    cleared == null
+                            ? null
+                            : feed.ledger()
+                                    .balance(
+                                            position.accountId(),
+                                            cleared.quote().id())));
+        }
+        return holdings;
     }
 
     EventStreamConfig config() {

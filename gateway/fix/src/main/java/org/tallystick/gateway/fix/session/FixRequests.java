@@ -10,7 +10,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.tallystick.client.ExchangeSession;
-import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.MassCancelRequestDecoder;
@@ -26,6 +25,7 @@ import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.gateway.fix.message.ExchangeReport;
+import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixFields;
 import org.tallystick.gateway.fix.message.FixRejects;
 import org.tallystick.gateway.fix.message.FixValues;
@@ -37,6 +37,7 @@ import org.tallystick.gateway.fix.message.RefusedRequestException;
 import org.tallystick.gateway.fix.message.ReportWriter;
 import org.tallystick.gateway.fix.message.TagCheck;
 import org.tallystick.gateway.fix.reader.ParticipantViews;
+import org.tallystick.gateway.fix.reader.RefundSearch;
 import org.tallystick.gateway.fix.reader.SharedReading;
 import org.tallystick.gateway.fix.reader.Subscriptions;
 import org.tallystick.gateway.fix.session.RequestStep.Answers;
@@ -135,8 +136,7 @@ final class FixRequests {
                 afterOrder(
                         request,
                         command(OrderCancelReplaceRequestDecoder.TEMPLATE_ID, () -> commands.replace(request)));
-            case MsgType.ORDER_STATUS_REQUEST ->
-                status(request, command(OrderStatusRequestDecoder.TEMPLATE_ID, () -> commands.status(request)));
+            case MsgType.ORDER_STATUS_REQUEST -> status(request);
             case MsgType.ORDER_MASS_CANCEL_REQUEST ->
                 command(MassCancelRequestDecoder.TEMPLATE_ID, () -> commands.massCancel(request));
             case MsgType.MASS_QUOTE ->
@@ -246,17 +246,42 @@ final class FixRequests {
     }
 
     /** The exchange knows only live orders. */
-    private RequestStep status(Message request, RequestStep question) {
+    private RequestStep status(Message request) {
+        String id = FixFields.echo(FixFields.get(request, OrdStatusReqID.FIELD));
+        long liquidationSeq = reports.liquidationSeqOf(request);
+        if (liquidationSeq > 0) {
+            return liquidationStatus(liquidationSeq, id);
+        }
+        RequestStep question = command(OrderStatusRequestDecoder.TEMPLATE_ID, () -> commands.status(request));
         if (find(request) != null) {
             return question;
         }
-        String id = FixFields.echo(FixFields.get(request, OrdStatusReqID.FIELD));
         return lookUp(
                 request,
                 known -> known == null || known.execution().leavesQty() > 0
                         ? question
                         : new Reply(reports.status(known).add(OrdStatusReqID.FIELD, id)),
                 failure -> question);
+    }
+
+    private RequestStep liquidationStatus(long liquidationSeq, String id) {
+        require(OrderStatusRequestDecoder.TEMPLATE_ID);
+        long includedSeq = Math.min(eventSeq, liquidationSeq);
+        return read(
+                () -> new RefundSearch(liquidationSeq).read(services.views(), participantId, includedSeq),
+                found -> {
+                    FixBody status = found.report() == null
+                            ? reports.noOrder(
+                                    FixFields.NONE,
+                                    0,
+                                    RejectReason.UNKNOWN_ORDER,
+                                    services.clock().time())
+                            : reports.liquidationStatus(found.report(), found.refund());
+                    return new Reply(status.add(OrdStatusReqID.FIELD, id));
+                },
+                failure -> {
+                    throw new RefusedRequestException(RejectReason.HISTORY_LOST, failure);
+                });
     }
 
     private ExchangeReport find(FieldMap order) {
@@ -366,17 +391,15 @@ final class FixRequests {
         int accountId = ListAnswers.ALL_ACCOUNTS.equals(name) ? 0 : reference.accountId(participantId, name);
         int instrumentId =
                 FixFields.hasSymbol(request) ? reference.security(request).id() : 0;
-        Function<List<AccountPosition>, RequestStep> answer =
+        Function<List<ListAnswers.Holding>, RequestStep> answer =
                 all -> withNewReference(() -> Answers.of(ListAnswers.positions(
                         request,
                         all.stream()
                                 .filter(each -> reference.owns(participantId, each.accountId()))
-                                .filter(each -> TagCheck.selects(
-                                        request,
-                                        reference,
-                                        reference.security(each.book().instrumentId())))
+                                .filter(each ->
+                                        TagCheck.selects(request, reference, reference.security(each.instrumentId())))
                                 .filter(each -> (accountId == 0 || each.accountId() == accountId)
-                                        && (instrumentId == 0 || each.book().instrumentId() == instrumentId))
+                                        && (instrumentId == 0 || each.instrumentId() == instrumentId))
                                 .toList(),
                         reference,
                         logon.credential().participant(),

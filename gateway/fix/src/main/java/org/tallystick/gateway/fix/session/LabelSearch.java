@@ -49,7 +49,10 @@ final class LabelSearch {
                     : () -> lists.referenceReading.has(reading);
         }
         return isListed.getAsBoolean()
-                && (lists.reference.label(report) || report.isOfUnknownSubject() || findInHistory(report));
+                && (lists.reference.label(report)
+                        || report.isOfUnknownSubject()
+                        || lists.reference.labelDelisted(report)
+                        || findInHistory(report));
     }
 
     private boolean findInHistory(ExchangeReport report) {

@@ -38,28 +38,11 @@ class FixDerivativesTest extends FixDialogs {
         });
     }
 
-    /** The firm is long 5 of a new perpetual, and the other firm is short. */
-    private void openPositions() throws IOException {
-        disconnect();
-        symbol = "PERP" + symbol;
-        venue.definePerpetual(symbol, firmName, otherName);
-        firm = connect(firmName + ".perp", "35004=Y");
-        other = connect(otherName + ".perp");
-        other.place("short", 2, 5, "100");
-        firm.place("long", 1, 5, "100");
-        firm.expect("150=F");
-        other.expect("150=F");
-    }
-
-    private void mark(int price) {
-        venue.setUp(market -> market.treasury().mark(symbol, BigDecimal.valueOf(price)));
-    }
-
     @Test
     @Order(1)
     void anUpgradeBringsProtectionAndOneReportOfEachLiquidation() throws IOException {
         String list = "320=list|559=0|55=$S";
-        openPositions();
+        openPerpetual();
         venue.setUp(market -> market.treasury().index(symbol, BigDecimal.valueOf(100)));
         other.send("x", list).expect("35=y|870=1|871=99|872=unprotected");
         firm.order(STOP_ON_MARK).expect("150=8|103=11|58=UNSUPPORTED_RULES: TriggerOnMark(35005) needs version 4*");
@@ -82,7 +65,7 @@ class FixDerivativesTest extends FixDialogs {
     @Test
     void reduceOnlyOrdersFollowThePositionAndTheMarkTriggersAStop() throws IOException {
         upgrade();
-        openPositions();
+        openPerpetual();
         firm.order("11=wrong|54=1|38=1|40=2|44=90|18=E").expect("150=8|58=NOT_REDUCING*");
         firm.order("11=limit|54=1|38=1|40=2|44=90|35005=Y").expect("150=8|58=UNSUPPORTED*");
         firm.order("11=exit|54=2|38=9|40=2|44=110|18=E").expect("150=0|38=5|151=5|18=E");
@@ -107,7 +90,7 @@ class FixDerivativesTest extends FixDialogs {
     @Test
     void theLegsOfAListTakeBothFlagsAndStalePricesStopNewRisk() throws IOException {
         upgrade();
-        openPositions();
+        openPerpetual();
         firm.send(
                 "E",
                 "66=b|394=3|68=3|73=3|11=in|67=1|55=$S|54=1|38=1|40=2|44=90"

@@ -83,6 +83,23 @@ class FixDialogs {
         other.close();
     }
 
+    /** The firm is long 5 of a new perpetual, and the other firm is short. */
+    void openPerpetual() throws IOException {
+        disconnect();
+        symbol = "PERP" + symbol;
+        venue.definePerpetual(symbol, firmName, otherName);
+        firm = connect(firmName + ".perp", "35004=Y");
+        other = connect(otherName + ".perp");
+        other.place("short", 2, 5, "100");
+        firm.place("long", 1, 5, "100");
+        firm.expect("150=F");
+        other.expect("150=F");
+    }
+
+    void mark(int price) {
+        venue.setUp(market -> market.treasury().mark(symbol, BigDecimal.valueOf(price)));
+    }
+
     /** Lets the other firm trade with itself. */
     void tradeAt(String price) throws IOException {
         other.order("11=t1|54=1|38=1|40=2|5701=1|44=" + price)

@@ -231,6 +231,21 @@ class VenueChangesTest {
     }
 
     @Test
+    void shouldNeedNoHistoryForWhatWasDelistedWhileItRan() throws IOException {
+        venue.startFeed().stopFeed();
+        FixGateway gateway = venue.start();
+        try (RawFixClient alice = venue.client("ALICE").logOn(gateway)) {
+            alice.order("a", 1, "3", "10.01");
+            alice.expect("150=0");
+            alice.logOut();
+            change("DelistRequest", "instrumentId", 1);
+
+            alice.logOn(gateway).send("2", "7=4|16=4");
+            alice.expect("34=4|150=4|55=ABC|38=3|44=10.01");
+        }
+    }
+
+    @Test
     void shouldNotGuessDecimalsWithoutAHistory() throws IOException {
         try (RawFixClient carol = leaveReportsBehind()) {
             venue.startFeed().stopFeed();
