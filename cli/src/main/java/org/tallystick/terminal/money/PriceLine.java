@@ -11,6 +11,7 @@ import java.util.List;
  * @param problem of a title or a header: a remark, or null
  * @param otherReading of a title as a row, or of a row like {@code 64100,5} with the comma in its number; else null
  * @param candidates the two values of a number like {@code 1.085}, if the mark price may choose; else empty
+ * @param time null without a time column
  */
 record PriceLine(
         Kind kind,
@@ -19,7 +20,7 @@ record PriceLine(
         BigDecimal price,
         String problem,
         PriceLine otherReading,
-        List<BigDecimal> candidates) {
+        List<BigDecimal> candidates, PriceTime time) {
     enum Kind {
         TITLE,
         HEADER,
@@ -27,10 +28,10 @@ record PriceLine(
     }
 
     static PriceLine withoutPrice(Kind kind, long number, String problem) {
-        return new PriceLine(kind, number, null, null, problem, null, List.of());
+        return new PriceLine(kind, number, null, null, problem, null, List.of(), null);
     }
 
     PriceLine withPrice(BigDecimal chosen) {
-        return new PriceLine(kind, number, symbol, chosen, null, otherReading, List.of());
+        return new PriceLine(kind, number, symbol, chosen, null, otherReading, List.of(), time);
     }
 }

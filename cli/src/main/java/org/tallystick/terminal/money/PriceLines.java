@@ -1,5 +1,6 @@
 package org.tallystick.terminal.money;
 
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -14,6 +15,7 @@ final class PriceLines implements AutoCloseable {
     private final Thread thread;
     private final PriceTable table;
     private volatile boolean hasEnded;
+private volatile boolean isWaiting;
     private volatile IOException failure;
 
     /** Opens the stream, which for a named pipe waits for a writer. */
@@ -22,9 +24,9 @@ final class PriceLines implements AutoCloseable {
         InputStream open() throws IOException;
     }
 
-    PriceLines(Source source, boolean isPipe, NumberForm stated) {
-        table = new PriceTable(isPipe, stated, waiting::put);
-        thread = new Thread(() -> readAll(source), "tally-feed");
+    PriceLines(Source source, boolean isPipe, NumberForm stated, TimeColumns times) {
+        table = new PriceTable(isPipe, stated, times, waiting::put);
+        thread = new Thread(() -> readAll(source, isPipe), "tally-feed");
         thread.setDaemon(true);
         thread.start();
     }
@@ -34,7 +36,10 @@ final class PriceLines implements AutoCloseable {
         return waiting.poll();
     }
 
-    /** Whether every line was taken. Throws if the stream ended with a failure. */
+    /** Whether every line that a pipe's writer has written so far was taken. */
+boolean isDrained() { return isWaiting && waiting.isEmpty(); }
+
+/** Whether every line was taken. Throws if the stream ended with a failure. */
     boolean isOver() throws IOException {
         boolean isOver = hasEnded && waiting.isEmpty();
         if (isOver && failure != null) {
@@ -43,9 +48,9 @@ final class PriceLines implements AutoCloseable {
         return isOver;
     }
 
-    private void readAll(Source source) {
+    private void readAll(Source source, boolean isPipe) {
         try (InputStream in = source.open()) {
-            table.read(in);
+            table.read(isPipe ? new Pipe(in) : in);
         } catch (IOException e) {
             failure = e;
         } catch (InterruptedException e) {
@@ -55,7 +60,20 @@ final class PriceLines implements AutoCloseable {
         }
     }
 
-    @Override
+    /** Notes when the thread waits for the writer. */
+private final class Pipe extends FilterInputStream {
+Pipe(InputStream in) { super(in); }
+
+@Override
+public int read(byte[] bytes, int offset, int length) throws IOException {
+isWaiting = available() == 0;
+int count = super.read(bytes, offset, length);
+isWaiting = false;
+return count;
+}
+}
+
+@Override
     public void close() {
         thread.interrupt();
     }

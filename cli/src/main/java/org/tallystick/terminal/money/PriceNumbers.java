@@ -77,7 +77,7 @@ final class PriceNumbers {
         return hasCommas && !hasPoints ? NumberForm.COMMA : NumberForm.UNKNOWN;
     }
 
-    private static BigDecimal read(NumberForm form, String written) {
+    static BigDecimal read(NumberForm form, String written) {
         // A spreadsheet's 6.41E+04 has lost digits. A program's 6.41e4 has not.
         String plain = form.plain(written, written.contains("E+") ? 0 : Integer.MIN_VALUE);
         return plain == null || plain.isEmpty() ? null : new BigDecimal(plain);

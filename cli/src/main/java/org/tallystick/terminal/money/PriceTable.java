@@ -24,7 +24,7 @@ import org.tallystick.terminal.desk.Wording;
 import org.tallystick.terminal.money.PriceLine.Kind;
 
 /**
- * Parses a price feed: lines with a symbol and a price, or with a price alone. A header may name other columns, and
+ * Parses a price feed: lines with a symbol and a price, or with a price alone, and perhaps a time. A header may name other columns, and
  * titles may stand above it. Unlike a flow's reader, it never waits for a pipe's next line.
  */
 final class PriceTable {
@@ -42,7 +42,8 @@ final class PriceTable {
 
     private final boolean isPipe;
     private final NumberForm stated;
-    private final Receiver receiver;
+    private final TimeColumns times;
+private final Receiver receiver;
     private final Deque<Supplier<PriceLine>> ahead = new ArrayDeque<>();
 
     /** First lines, which are titles if a header follows. */
@@ -60,7 +61,8 @@ final class PriceTable {
     }
 
     /** The writer of a pipe may die within a line, so there a line counts only with its line break. */
-    PriceTable(boolean isPipe, NumberForm stated, Receiver receiver) {
+    PriceTable(boolean isPipe, NumberForm stated, TimeColumns times, Receiver receiver) {
+this.times = times;
         this.isPipe = isPipe;
         this.stated = stated;
         this.receiver = receiver;
@@ -146,24 +148,23 @@ final class PriceTable {
         boolean isLikeRow = text.length() <= MOST_LENGTH
                 && Objects.equals(separator, separator(headerLine))
                 && fields.size() <= COLUMNS.size();
-        Row row = new Row(number, numbers, fields.size() == 1 ? null : fields.get(0), fields.get(fields.size() - 1));
-        ahead.add(() -> new PriceLine(
+        Row row = new Row(number, numbers, fields.size() == 1 ? null : fields.get(0), fields.get(fields.size() - 1), null);
+ahead.add(() -> new PriceLine(
                 Kind.TITLE,
                 row.number,
                 null,
                 null,
                 "Skipped as a title, because it is above the header.",
-                isLikeRow ? row.priced(separator, null) : null,
-                List.of()));
+                isLikeRow ? row.priced(separator, null) : null, List.of(), null));
     }
 
     private static boolean isSkipped(List<String> fields) {
         return fields.stream().allMatch(String::isEmpty) || fields.get(0).matches("#.*|sep=.?");
     }
 
-    private static boolean isHeader(List<String> names) {
+    private boolean isHeader(List<String> names) {
         return !isSkipped(names)
-                && (names.containsAll(COLUMNS) || names.equals(List.of(PRICE)))
+                && names.contains(PRICE) && (names.contains(SYMBOL) || names.size() == 1 + times.among(names).size())
                 && names.stream().noneMatch(NUMBER.asMatchPredicate());
     }
 
@@ -192,9 +193,10 @@ final class PriceTable {
         }
     }
 
-    private static String unknown(List<String> names) {
+    private String unknown(List<String> names) {
+List<String> ofTime = times.among(names);
         return names.stream()
-                .filter(name -> !name.isEmpty() && !COLUMNS.contains(name))
+                .filter(name -> !name.isEmpty() && !COLUMNS.contains(name) && !ofTime.contains(name))
                 .map(name -> Spelling.withHint(name, COLUMNS))
                 .collect(Collectors.joining(", "));
     }
@@ -204,26 +206,32 @@ final class PriceTable {
         boolean hasTwoReadings = unsplit.matches();
         String separator = hasTwoReadings && isCommaInNumbers ? null : separator(text);
         List<String> fields = withoutEmptyEnd(fields(text, separator), header.isEmpty() ? 2 : header.size());
-        List<String> columns = header.isEmpty() ? fields.size() == 1 ? List.of(PRICE) : COLUMNS : header;
+        List<String> columns = header.isEmpty() ? columnsOf(fields) : header;
         String problem = problemOf(fields, columns);
         if (problem != null) {
             boolean mayBeDecimal = ",".equals(separator) && fields.size() > columns.size();
             refuse(problem + (mayBeDecimal ? " Between commas, a number with a comma must be in quotes." : ""));
             return;
         }
-        Row row = new Row(
-                number,
-                numbers,
-                columns.size() == 1 ? null : fields.get(columns.indexOf(SYMBOL)),
-                fields.get(columns.indexOf(PRICE)));
+        PriceTime time;
+try { time = times.read(columns, fields); } catch (IllegalArgumentException e) { refuse(e.getMessage()); return; }
+Row row = new Row(number, numbers, columns.contains(SYMBOL) ? fields.get(columns.indexOf(SYMBOL)) : null, fields.get(columns.indexOf(PRICE)), time);
         numbers.learn(row.written);
         Row other = hasTwoReadings && separator != null && header.isEmpty()
-                ? new Row(number, numbers, unsplit.group(1), unsplit.group(2))
+                ? new Row(number, numbers, unsplit.group(1), unsplit.group(2), time)
                 : null;
         ahead.add(() -> row.priced(separator, other == null ? null : other.priced(null, null)));
     }
 
-    private static String problemOf(List<String> fields, List<String> columns) {
+    /** Of a line without a header. */
+private static List<String> columnsOf(List<String> fields) {
+int time = fields.size() == 2 || fields.size() == 3 ? TimeColumns.placeIn(fields) : -1;
+List<String> columns = new ArrayList<>(fields.size() == (time < 0 ? 1 : 2) ? List.of(PRICE) : COLUMNS);
+if (time >= 0) { columns.add(time, TimeColumns.TIME); }
+return columns;
+}
+
+private String problemOf(List<String> fields, List<String> columns) {
         if (fields.size() != columns.size()) {
             return "It has " + Wording.count(fields.size(), "field") + ": expected " + String.join(",", columns) + ".";
         }
@@ -232,7 +240,7 @@ final class PriceTable {
         }
         // A file that names its instruments under another heading must not feed them all into one.
         if (!columns.contains(SYMBOL)) {
-            return columns.size() == 1
+            return columns.size() <= 1 + times.of(columns, fields).size()
                     ? null
                     : "The header has several columns, and none is called symbol: " + unknown(columns) + ".";
         }
@@ -241,7 +249,7 @@ final class PriceTable {
                 : "The header has the column symbol twice.";
     }
 
-    private record Row(long number, PriceNumbers numbers, String symbol, String written) {
+    private record Row(long number, PriceNumbers numbers, String symbol, String written, PriceTime time) {
         /** Where the decimal mark is a comma, tables have another separator. */
         PriceLine priced(String separator, PriceLine unsplit) {
             BigDecimal price = numbers.read(written);
@@ -260,7 +268,7 @@ final class PriceTable {
                     price,
                     problem,
                     unsplit,
-                    isInDoubt ? numbers.candidates(written) : List.of());
+                    isInDoubt ? numbers.candidates(written) : List.of(), time);
         }
     }
 

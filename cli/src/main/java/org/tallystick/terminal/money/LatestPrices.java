@@ -1,0 +1,200 @@
+package org.tallystick.terminal.money;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.tallystick.terminal.console.Interval;
+import org.tallystick.terminal.desk.Wording;
+
+/** Keeps each instrument's newest price until a backlog has been read, and decides whether it is still the present one. */
+final class LatestPrices {
+    /** Where neither the command nor the instrument has one. */
+    private static final Duration DEFAULT_MAX_AGE = Duration.ofMinutes(10);
+
+    /** How far the clock of a source may be wrong. */
+    private static final Duration SKEW = Duration.ofMinutes(1);
+
+    /** How much the delay of a live source varies, with times in whole seconds. */
+    private static final Duration JITTER = Duration.ofSeconds(2);
+
+    /** A backlog has ended when it has not caught up for this long. */
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
+    private static final String SUPERSEDED = "the input has a newer one";
+
+    private final InstantSource clock;
+    private final Duration statedMaxAge;
+    private final Consumer<String> warnings;
+    private final Map<String, Waiting> waiting = new LinkedHashMap<>();
+    private final Map<String, History> histories = new HashMap<>();
+
+    /** Line numbers, by instrument and reason. */
+    private final Map<String, LongSummaryStatistics> unreported = new LinkedHashMap<>();
+
+    private Instant reportedAt = Instant.EPOCH;
+    private Instant caughtUpAt;
+    private Duration leastDelay;
+    private long skipped;
+
+    /** A price, and its age when it was read. */
+    record Waiting(String symbol, PriceLine line, Duration delay) {}
+
+    private static final class History {
+        private Instant newest = Instant.MIN;
+        private Duration delay = Duration.ZERO;
+
+        /** In engine time. */
+        private Instant sentAt;
+    }
+
+    /** The maximum age may be null. */
+    LatestPrices(InstantSource clock, Duration maxAge, Consumer<String> warnings) {
+        this.clock = clock;
+        statedMaxAge = maxAge;
+        this.warnings = warnings;
+    }
+
+    /** Takes a row with a time. Returns why it is a bad line, or null. */
+    String offer(String symbol, PriceLine line) {
+        Instant now = clock.instant();
+        Duration delay = Duration.between(timeOf(line, now), now);
+        if (delay.plus(SKEW).isNegative()) {
+            if (line.time().isAssumed()) {
+                // In the wrong zone, an earlier row only seems to be of the present.
+                discard(symbol);
+            }
+            return "Its time " + line.time().instant() + " is in the future: this machine's clock shows "
+                    + Instant.ofEpochSecond(now.getEpochSecond()) + ". Check both clocks, and --time-zone.";
+        }
+        if (waiting.isEmpty() || delay.plus(JITTER).compareTo(leastDelay) < 0) {
+            leastDelay = delay;
+            caughtUpAt = now;
+        }
+        Waiting rival = waiting.get(symbol);
+        boolean isLate = rival != null
+                && line.time().order().isBefore(rival.line.time().order())
+                && !(rival.delay.plus(JITTER).isNegative() && isNear(delay, Duration.ZERO));
+        if (rival != null) {
+            skip(symbol, isLate ? line : rival.line, SUPERSEDED);
+        }
+        if (!isLate) {
+            waiting.put(symbol, new Waiting(symbol, line, delay));
+        }
+        return null;
+    }
+
+    private static Instant timeOf(PriceLine line, Instant now) {
+        return Objects.requireNonNullElse(line.time().instant(), now);
+    }
+
+    private static boolean isNear(Duration delay, Duration other) {
+        return delay.minus(other).abs().compareTo(JITTER) <= 0;
+    }
+
+    private History history(String symbol) {
+        return histories.computeIfAbsent(symbol, any -> new History());
+    }
+
+    /** A later line replaces the price that waits. */
+    void discard(String symbol) {
+        Waiting dropped = waiting.remove(symbol);
+        if (dropped != null) {
+            skip(symbol, dropped.line, SUPERSEDED);
+        }
+    }
+
+    boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
+    /** The price to decide on while the input has no more lines, or null. One that is unusually late waits for more. */
+    Waiting next(boolean isInputOver) {
+        for (Waiting each : waiting.values()) {
+            if (isInputOver
+                    || isNear(each.delay, Duration.ZERO)
+                    || isNear(each.delay, history(each.symbol).delay)
+                    || Duration.between(caughtUpAt, clock.instant()).abs().compareTo(PAUSE) >= 0) {
+                return each;
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Ends the wait of a price, and returns whether to send it.
+     *
+     * @param maxPriceAge the instrument's, or null
+     * @param acceptedAt when the exchange last accepted a price, or null
+     */
+    boolean release(Waiting price, Duration maxPriceAge, Instant acceptedAt) {
+        waiting.remove(price.symbol);
+        History history = history(price.symbol);
+        Instant now = clock.instant();
+        Instant time = timeOf(price.line, now);
+        Duration age = Duration.between(time, now);
+        Duration most = statedMaxAge == null ? Objects.requireNonNullElse(maxPriceAge, DEFAULT_MAX_AGE) : statedMaxAge;
+        boolean isFromElsewhere = acceptedAt != null && (history.sentAt == null || acceptedAt.isAfter(history.sentAt));
+        history.delay = price.delay;
+        if (time.isBefore(history.newest)) {
+            skip(price.symbol, price.line, SUPERSEDED);
+        } else if (age.compareTo(most) > 0) {
+            skip(price.symbol, price.line, "older than the maximum age of " + Interval.text(most.toMillis()));
+        } else if (statedMaxAge == null
+                && isFromElsewhere
+                && age.compareTo(SKEW) > 0
+                && time.plus(SKEW).isBefore(acceptedAt)) {
+            skip(price.symbol, price.line, "the exchange has accepted a newer one");
+        } else {
+            // A time that is ahead must not block the right ones that follow.
+            history.newest = age.isNegative() ? now.minus(JITTER) : time;
+            return true;
+        }
+        return false;
+    }
+
+    void sent(String symbol, Instant engineTime) {
+        history(symbol).sentAt = engineTime;
+    }
+
+    /** The instruments of which no price was sent. */
+    List<String> unserved() {
+        return histories.keySet().stream()
+                .filter(symbol -> histories.get(symbol).sentAt == null)
+                .sorted()
+                .toList();
+    }
+
+    long skipped() {
+        return skipped;
+    }
+
+    private void skip(String symbol, PriceLine line, String reason) {
+        skipped++;
+        unreported
+                .computeIfAbsent(symbol + ": " + reason, any -> new LongSummaryStatistics())
+                .accept(line.number());
+    }
+
+    /** A fast source is skipped all the time, which must not flood the log. */
+    void reportIfDue() {
+        if (!unreported.isEmpty() && clock.instant().isAfter(reportedAt.plus(REPORT_INTERVAL))) {
+            report();
+        }
+    }
+
+    void report() {
+        unreported.forEach((what, lines) -> warnings.accept(
+                (lines.getCount() == 1 ? "line " : "lines " + lines.getMin() + " to ") + lines.getMax() + ": Skipped "
+                        + Wording.count(lines.getCount(), "price") + " of " + what + "."));
+        unreported.clear();
+        reportedAt = clock.instant();
+    }
+}
