@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
             "First restart every node with this build, one after the other. The market stays open and keeps its",
             "orders. This cannot be undone: older builds cannot read what follows. See 'Upgrading' in",
             "docs/operating/upgrading.md.",
-            "Version 5 limits the work that one trader can cause.",
+            "Version 5 limits the work that one trader can cause, and clears derivatives more fairly.",
             "From version 3, every derivative is settled at its mark. That can cancel orders, and liquidate or",
             "deleverage open positions, so give fresh marks and run funding first."
         },
@@ -64,6 +64,10 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
             or deleveraged. A derivative stays unprotected until it has an index. See:
               tally watch --topic money --once%s
               tally instrument list""";
+    private static final String OLD_TERMS = """
+            Existing derivatives keep the liquidation and funding terms of version 4 until you amend them:
+              tally money liquidation-fee SYMBOL default
+              tally money funding-terms SYMBOL --every 8h""";
 
     @Option(
             names = "--dir",
@@ -151,6 +155,10 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
             say(
                     OPEN_POSITIONS,
                     before == null ? "" : " --from-seq " + (before.market().lastSeq() + 1));
+        }
+        if (answer == RejectReason.NONE
+                && (before == null || before.market().rulesVersion() >= TerminalSession.CLEARING_RULES)) {
+            say(OLD_TERMS);
         }
         return ExitCodes.DONE;
     }

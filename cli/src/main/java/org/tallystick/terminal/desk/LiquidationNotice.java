@@ -12,9 +12,10 @@ import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.events.ClosedOutDecoder;
 import org.tallystick.codecs.events.DeleveragedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.PositionExpiredDecoder;
 
 /**
- * The liquidation or deleveraging of a position, in words and in JSON. Only an event has the mark, and only that of a liquidation
+ * The liquidation, deleveraging or expiry of a position, in words and in JSON. Only an event has the mark, and only that of a liquidation
  * the collateral and the maintenance margin.
  */
 public record LiquidationNotice(Liquidation closed, long mark, ExactNumber collateral, ExactNumber maintenance) {
@@ -28,6 +29,11 @@ public record LiquidationNotice(Liquidation closed, long mark, ExactNumber colla
             DeleveragedDecoder event =
                     new DeleveragedDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
             return new LiquidationNotice(Liquidation.of(event, ""), event.markPrice(), null, null);
+        }
+        if (templateId == PositionExpiredDecoder.TEMPLATE_ID) {
+            PositionExpiredDecoder event =
+                    new PositionExpiredDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+            return new LiquidationNotice(Liquidation.of(event, ""), event.price(), null, null);
         }
         if (templateId != ClosedOutDecoder.TEMPLATE_ID) {
             return null;
@@ -46,13 +52,18 @@ public record LiquidationNotice(Liquidation closed, long mark, ExactNumber colla
         boolean isPart = closed.position().signum() != 0;
         return "account " + account + ": " + (isPart ? size(instrument, closed.change()) + " of " : "")
                 + (before().signum() > 0 ? "long " : "short ") + size(instrument, before()) + " " + instrument.symbol()
-                + (closed.isDeleveraging() ? " deleveraged at " : " liquidated at ")
+                + (closed.isDeleveraging()
+                        ? " deleveraged at "
+                        : closed.isExpiry() ? " expired at " : " liquidated at ")
                 + instrument.price(closed.price()).toPlainString()
                 + (isPart ? ", " + size(instrument, closed.position()) + " left" : "") + " ("
                 + details(instrument.quote()) + ")";
     }
 
     private String details(Asset quote) {
+        if (closed.isExpiry()) {
+            return "final price, no fee";
+        }
         if (closed.isDeleveraging()) {
             return "against a liquidated position, no fee";
         }

@@ -131,6 +131,8 @@ public final class ReportFormatter {
             case RESTATED ->
                 switch (report.restateReason()) {
                     case NULL_VAL -> "reduced by " + quantity(report.lastQty());
+                    case PRICE_BAND -> "waits until the price bands let it trade";
+                    case AMENDED -> "rounded to the new tick";
                     case POSITION_REDUCED -> "shrank with the position to " + quantity(report.leavesQty()) + " open";
                     default -> Wording.word(report.restateReason()).replace('-', ' ');
                 };

@@ -54,8 +54,11 @@ public final class TerminalSession implements AutoCloseable {
     /** The version that brought partial liquidation, the price guard and resting reduce-only orders. */
     public static final int SOLVENCY_RULES = 4;
 
+    /** The version that brought refunds, funding periods, debts and a basis. */
+    public static final int FAIR_CLEARING_RULES = 5;
+
     /** Fewer are read before a line of progress could be. */
-    private static final long MANY_EVENTS = 100_000;
+    static final long MANY_EVENTS = 100_000;
 
     private final Desks desks;
     private final RemoteExchange exchange;
@@ -419,6 +422,10 @@ public final class TerminalSession implements AutoCloseable {
 
     public boolean hasSolvency() {
         return rulesVersion >= SOLVENCY_RULES;
+    }
+
+    public boolean hasFairClearing() {
+        return rulesVersion >= FAIR_CLEARING_RULES;
     }
 
     /** The version of the rules that the exchange follows. */

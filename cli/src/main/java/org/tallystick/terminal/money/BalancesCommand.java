@@ -18,9 +18,13 @@ import picocli.CommandLine.Command;
         description = {
             "Shows the money of accounts.",
             "Spot orders keep a hold, and derivatives need margin. The rest of the balance is available."
+                    + " A debt is an unpaid loss, which is taken from money that becomes available."
         },
         footer = "  tally account balances --as ALICE")
 public final class BalancesCommand extends AboutAccounts {
+    private static final List<String> HEADINGS =
+            List.of("account", "asset", "balance", "hold", "margin", "available", "debt");
+
     @Override
     protected ShardScope scope() {
         return ShardScope.LIST;
@@ -30,7 +34,8 @@ public final class BalancesCommand extends AboutAccounts {
     protected int run() {
         List<NameDirectory.Account> accounts = accounts();
         List<JsonFields> rows = new ArrayList<>();
-        TextTable table = new TextTable("account", "asset", "balance", "hold", "margin", "available");
+        List<List<Object>> lines = new ArrayList<>();
+        boolean hasDebt = false;
         if (!accounts.isEmpty()) {
             desk().requireRules(TerminalSession.CLEARING_RULES);
             LedgerView ledger = ledger(accounts);
@@ -41,12 +46,23 @@ public final class BalancesCommand extends AboutAccounts {
                             .put("balance", it.balance())
                             .put("hold", it.hold())
                             .put("margin", it.margin())
-                            .put("available", it.available()));
-                    table.row(
-                            label(account), it.asset().symbol(), it.balance(), it.hold(), it.margin(), it.available());
+                            .put("available", it.available())
+                            .put("debt", it.debt()));
+                    lines.add(List.of(
+                            label(account),
+                            it.asset().symbol(),
+                            it.balance(),
+                            it.hold(),
+                            it.margin(),
+                            it.available(),
+                            it.debt()));
+                    hasDebt |= it.debt().signum() > 0;
                 }
             }
         }
+        int columns = HEADINGS.size() - (hasDebt ? 0 : 1);
+        TextTable table = new TextTable(HEADINGS.subList(0, columns).toArray(String[]::new));
+        lines.forEach(line -> table.row(line.subList(0, columns).toArray()));
         return isJson()
                 ? print(new JsonFields().put("balances", rows))
                 : print(table, "no money; an operator books some with 'tally money deposit'", "account", "asset");

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.tallystick.client.Listing;
 import org.tallystick.client.clearing.ClearedInstrument;
+import org.tallystick.client.order.Listing;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.ListedClearingDecoder;
 import org.tallystick.codecs.types.ClearingKind;
@@ -46,12 +46,12 @@ import picocli.CommandLine.Parameters;
             "Sends index or mark prices from a file or a pipe, as the lines arrive.",
             "A line is SYMBOL,PRICE, or a price alone with --symbol. A line that is bad, ambiguous or held by the price guard"
                     + " is reported and skipped, and makes the exit code 1. A key needs the role money.",
-"With a time column, only each instrument's newest price is sent, and only while it is current."
+            "With a time column, only each instrument's newest price is sent, and only while it is current."
         },
         footer = {
             "  tally money feed prices.csv",
             "  tally money feed - --symbol BTC-PERP --round",
-"  tally money feed history.csv --replay",
+            "  tally money feed history.csv --replay",
             "  tally money feed prices.csv --set mark,index"
         })
 final class FeedCommand extends DeskCommand {
@@ -63,9 +63,9 @@ final class FeedCommand extends DeskCommand {
     private static final BigDecimal HALF_WAY_TO_THOUSANDS = BigDecimal.valueOf(32);
 
     /** After a slower answer from the exchange, the input is read again before a price is sent. */
-private static final Duration PROMPT_ANSWER = Duration.ofMillis(500);
+    private static final Duration PROMPT_ANSWER = Duration.ofMillis(500);
 
-/** After these, no later line can succeed. */
+    /** After these, no later line can succeed. */
     private static final List<RejectReason> FINAL_REFUSALS =
             List.of(RejectReason.NOT_AUTHORIZED, RejectReason.MISSING_ROLE, RejectReason.KEY_REVOKED);
 
@@ -96,24 +96,35 @@ private static final Duration PROMPT_ANSWER = Duration.ofMillis(500);
             paramLabel = "INTERVAL",
             description =
                     "Start computed funding of the perpetuals that were fed, at each multiple of this time since 1970 in UTC."
-+ " Prefer the exchange's own schedule: 'tally money funding-terms'.")
+                            + " Prefer the exchange's own schedule: 'tally money funding-terms'.")
     private Duration fundingInterval;
 
-    @Option(names = "--max-age", paramLabel = "INTERVAL", description = "Skip a price whose time is older; default: the instrument's maximum price age, or 10m.")
-private Duration maxAge;
+    @Option(
+            names = "--max-age",
+            paramLabel = "INTERVAL",
+            description = "Skip a price whose time is older; default: the instrument's maximum price age, or 10m.")
+    private Duration maxAge;
 
-@Option(names = "--time-column", paramLabel = "HEADING", description = "The column with the time of a price; default: one like time, timestamp or date.")
-private String timeHeading;
+    @Option(
+            names = "--time-column",
+            paramLabel = "HEADING",
+            description = "The column with the time of a price; default: one like time, timestamp or date.")
+    private String timeHeading;
 
-@Option(names = "--time-zone", paramLabel = "ZONE", description = "Of times that state none, like Asia/Tokyo; default: UTC or this machine's.")
-private ZoneId zone;
+    @Option(
+            names = "--time-zone",
+            paramLabel = "ZONE",
+            description = "Of times that state none, like Asia/Tokyo; default: UTC or this machine's.")
+    private ZoneId zone;
 
-@Option(names = "--replay", description = "Ignore times, and send every line in order. Old prices can liquidate positions.")
-private boolean isReplay;
+    @Option(
+            names = "--replay",
+            description = "Ignore times, and send every line in order. Old prices can liquidate positions.")
+    private boolean isReplay;
 
-private LatestPrices latest;
-private boolean isAgeUnknown;
-private final Map<String, Tradable> instruments = new HashMap<>();
+    private LatestPrices latest;
+    private boolean isAgeUnknown;
+    private final Map<String, Tradable> instruments = new HashMap<>();
     private final Set<Tradable> perpetuals = new LinkedHashSet<>();
     private long sent;
     private long rounded;
@@ -128,8 +139,8 @@ private final Map<String, Tradable> instruments = new HashMap<>();
 
     private boolean hasHeader;
 
-/** An exchange that is always slow must still get prices. */
-private long lastAnswerNs;
+    /** An exchange that is always slow must still get prices. */
+    private long lastAnswerNs;
 
     @Override
     protected ShardScope scope() {
@@ -143,10 +154,11 @@ private long lastAnswerNs;
         check(fundingInterval == null || fundingInterval.toSeconds() > 0, "--funding-every: expected 1s or more");
         check(!hasDecimalPoint || !hasDecimalComma, "Give --decimal-point or --decimal-comma, not both");
         check(!isReplay || maxAge == null, "Give --replay or --max-age, not both");
-List<ZoneId> zones = zone == null ? List.of(ZoneOffset.UTC, ZoneId.systemDefault()) : List.of(zone);
-TimeColumns times = new TimeColumns(timeHeading, isReplay ? null : new PriceTimes(InstantSource.system(), zones));
-latest = new LatestPrices(InstantSource.system(), maxAge, this::warn);
-NumberForm form = hasDecimalPoint ? NumberForm.POINT : hasDecimalComma ? NumberForm.COMMA : NumberForm.UNKNOWN;
+        List<ZoneId> zones = zone == null ? List.of(ZoneOffset.UTC, ZoneId.systemDefault()) : List.of(zone);
+        TimeColumns times =
+                new TimeColumns(timeHeading, isReplay ? null : new PriceTimes(InstantSource.system(), zones));
+        latest = new LatestPrices(InstantSource.system(), maxAge, this::warn);
+        NumberForm form = hasDecimalPoint ? NumberForm.POINT : hasDecimalComma ? NumberForm.COMMA : NumberForm.UNKNOWN;
         Path path = STANDARD_INPUT.equals(file) ? null : Path.of(file);
         if (path != null && (!Files.isReadable(path) || Files.isDirectory(path))) {
             throw new IOException(file + ": no file that can be read");
@@ -161,15 +173,19 @@ NumberForm form = hasDecimalPoint ? NumberForm.POINT : hasDecimalComma ? NumberF
             feed(lines);
         } catch (CommandFailure e) {
             if (lastLine > 0) {
-                warn("the price feed ends; the last line that it " + (latest.isEmpty() ? "finished" : "read") + " is " + lastLine);
+                warn("the price feed ends; the last line that it " + (latest.isEmpty() ? "finished" : "read") + " is "
+                        + lastLine);
             }
             return end(e);
         }
         if (badLines == 0 && !latest.unserved().isEmpty()) {
-return end(new CommandFailure(RejectReason.STALE_PRICE, "The input has no current price of " + String.join(", ", latest.unserved())
-+ ". Check the source and --time-zone. --max-age accepts older prices, and --replay sends them all."));
-}
-if (sent + badLines == 0) {
+            return end(
+                    new CommandFailure(
+                            RejectReason.STALE_PRICE,
+                            "The input has no current price of " + String.join(", ", latest.unserved())
+                                    + ". Check the source and --time-zone. --max-age accepts older prices, and --replay sends them all."));
+        }
+        if (sent + badLines == 0) {
             return end(new CommandFailure(RejectReason.BAD_VALUE, "The input has no price."));
         }
         if (heldPrices > 0) {
@@ -188,15 +204,15 @@ if (sent + badLines == 0) {
     private void feed(PriceLines lines) throws IOException {
         long period = fundingPeriod();
         while (!lines.isOver() || !latest.isEmpty()) {
-PriceLine line = lines.poll();
-boolean isBusy = line != null;
+            PriceLine line = lines.poll();
+            boolean isBusy = line != null;
             if (line != null) {
                 take(line);
                 lastLine = line.number();
             } else if (lines.isDrained() || lines.isOver()) {
-isBusy = sendLatest(lines.isOver());
-latest.reportIfDue();
-}
+                isBusy = sendLatest(lines.isOver());
+                latest.reportIfDue();
+            }
             if (fundingPeriod() > period) {
                 period = fundingPeriod();
                 perpetuals.forEach(this::fund);
@@ -206,33 +222,40 @@ latest.reportIfDue();
     }
 
     /** The question comes first, so that an outage is spent waiting for its answer, and not with a price in flight. */
-private boolean sendLatest(boolean isInputOver) {
-LatestPrices.Waiting price = latest.next(isInputOver);
-if (price == null) { return false; }
-long askedNs = System.nanoTime();
-Tradable instrument = instrument(price.line());
-Optional<ListedClearingDecoder> state = clearing(instrument);
-long promptNs = PROMPT_ANSWER.toNanos() + 2 * lastAnswerNs;
-lastAnswerNs = System.nanoTime() - askedNs;
-Duration maxPriceAge = state.map(ListedClearingDecoder::maxPriceAgeMs).filter(ms -> ms > 0).map(Duration::ofMillis).orElse(null);
-Instant acceptedAt = state.map(it -> Instant.EPOCH.plusNanos(it.anchorTime())).orElse(null);
-if (lastAnswerNs <= promptNs && latest.release(price, maxPriceAge, acceptedAt)) {
-String problem = refusalOf(() -> send(instrument, price.line()));
-if (problem != null) {
-badLines++;
-warn("line " + price.line().number() + ": " + problem);
-}
-}
-return true;
-}
+    private boolean sendLatest(boolean isInputOver) {
+        LatestPrices.Waiting price = latest.next(isInputOver);
+        if (price == null) {
+            return false;
+        }
+        long askedNs = System.nanoTime();
+        Tradable instrument = instrument(price.line());
+        Optional<ListedClearingDecoder> state = clearing(instrument);
+        long promptNs = PROMPT_ANSWER.toNanos() + 2 * lastAnswerNs;
+        lastAnswerNs = System.nanoTime() - askedNs;
+        Duration maxPriceAge = state.map(ListedClearingDecoder::maxPriceAgeMs)
+                .filter(ms -> ms > 0)
+                .map(Duration::ofMillis)
+                .orElse(null);
+        Instant acceptedAt =
+                state.map(it -> Instant.EPOCH.plusNanos(it.anchorTime())).orElse(null);
+        if (lastAnswerNs <= promptNs && latest.release(price, maxPriceAge, acceptedAt)) {
+            String problem = refusalOf(() -> send(instrument, price.line()));
+            if (problem != null) {
+                badLines++;
+                warn("line " + price.line().number() + ": " + problem);
+            }
+        }
+        return true;
+    }
 
-/** Empty where it is not cleared, or was delisted. The rejection of its price then says so. */
-private Optional<ListedClearingDecoder> clearing(Tradable instrument) {
-Listing listing = desk().session().listing().begin(ListKind.CLEARING).instrument(instrument.id());
-return desk().ask(listing::requestPage).all(ListedClearingDecoder::new).stream().findFirst();
-}
+    /** Empty where it is not cleared, or was delisted. The rejection of its price then says so. */
+    private Optional<ListedClearingDecoder> clearing(Tradable instrument) {
+        Listing listing = desk().session().listing().begin(ListKind.CLEARING).instrument(instrument.id());
+        return desk().ask(listing::requestPage).all(ListedClearingDecoder::new).stream()
+                .findFirst();
+    }
 
-/** Periods follow the clock and not the start, so that a feed that is started again keeps the times. */
+    /** Periods follow the clock and not the start, so that a feed that is started again keeps the times. */
     private long fundingPeriod() {
         return fundingInterval == null ? 0 : System.currentTimeMillis() / fundingInterval.toMillis();
     }
@@ -294,22 +317,22 @@ return desk().ask(listing::requestPage).all(ListedClearingDecoder::new).stream()
     }
 
     private String sendAtOnce(PriceLine line) {
-return refusalOf(() -> {
-Tradable instrument = instrument(line);
-latest.discard(instrument.symbol());
-send(instrument, line);
-});
-}
+        return refusalOf(() -> {
+            Tradable instrument = instrument(line);
+            latest.discard(instrument.symbol());
+            send(instrument, line);
+        });
+    }
 
-private String offer(PriceLine line) {
-if (line.time().instant() == null && !isAgeUnknown) {
-isAgeUnknown = true;
-warn("line " + line.number() + ": Its time is blank or a counter, so the last line counts as the present.");
-}
-return latest.offer(instrument(line).symbol(), line);
-}
+    private String offer(PriceLine line) {
+        if (line.time().instant() == null && !isAgeUnknown) {
+            isAgeUnknown = true;
+            warn("line " + line.number() + ": Its time is blank or a counter, so the last line counts as the present.");
+        }
+        return latest.offer(instrument(line).symbol(), line);
+    }
 
-private String whyUnusable(PriceLine line) {
+    private String whyUnusable(PriceLine line) {
         return line.price() == null ? line.problem() : whyNoInstrument(line);
     }
 
@@ -351,7 +374,7 @@ private String whyUnusable(PriceLine line) {
             perpetuals.add(instrument);
         }
         latest.sent(instrument.symbol(), Instant.EPOCH.plusNanos(desk().timeNs()));
-sent++;
+        sent++;
         rounded += onTick.compareTo(price) == 0 ? 0 : 1;
     }
 
@@ -414,16 +437,18 @@ sent++;
 
     private int end(CommandFailure failure) {
         latest.report();
-JsonFields summary = new JsonFields()
+        JsonFields summary = new JsonFields()
                 .put("sent", sent)
-                .put("rounded", rounded).put("skipped", latest.skipped())
+                .put("rounded", rounded)
+                .put("skipped", latest.skipped())
                 .put("badLines", badLines)
                 .put("heldPrices", heldPrices)
                 .put("fundings", fundings)
                 .put("refusedFundings", refusedFundings);
         if (!isJson()) {
             print(Wording.count(sent, "price") + " sent" + (rounds ? ", " + rounded + " rounded" : "") + ", "
-                    + (latest.skipped() == 0 ? "" : latest.skipped() + " skipped as old, ") + Wording.count(badLines, "bad line")
+                    + (latest.skipped() == 0 ? "" : latest.skipped() + " skipped as old, ")
+                    + Wording.count(badLines, "bad line")
                     + (fundingInterval == null ? "" : ", " + Wording.count(fundings, "funding")));
         }
         if (failure != null) {

@@ -3,6 +3,7 @@ package org.tallystick.terminal.money;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,7 +68,7 @@ final class LatestPrices {
         Instant now = clock.instant();
         Duration delay = Duration.between(timeOf(line, now), now);
         if (delay.plus(SKEW).isNegative()) {
-            if (line.time().isAssumed()) {
+            if (line.time().isAssumed() && -delay.toSeconds() <= ZoneOffset.MAX.getTotalSeconds()) {
                 // In the wrong zone, an earlier row only seems to be of the present.
                 discard(symbol);
             }
@@ -191,9 +192,9 @@ final class LatestPrices {
     }
 
     void report() {
-        unreported.forEach((what, lines) -> warnings.accept(
-                (lines.getCount() == 1 ? "line " : "lines " + lines.getMin() + " to ") + lines.getMax() + ": Skipped "
-                        + Wording.count(lines.getCount(), "price") + " of " + what + "."));
+        unreported.forEach((what, lines) ->
+                warnings.accept((lines.getCount() == 1 ? "line " : "lines " + lines.getMin() + " to ") + lines.getMax()
+                        + ": Skipped " + Wording.count(lines.getCount(), "price") + " of " + what + "."));
         unreported.clear();
         reportedAt = clock.instant();
     }

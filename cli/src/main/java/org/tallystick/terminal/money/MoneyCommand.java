@@ -14,6 +14,7 @@ import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.reference.OperatorRequest;
 import org.tallystick.terminal.reference.SafeguardCommands;
+import org.tallystick.terminal.reference.SettlementCommands;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -33,6 +34,9 @@ import picocli.CommandLine.Parameters;
             SafeguardCommands.Budget.class,
             SafeguardCommands.Guard.class,
             SafeguardCommands.Confirm.class,
+            SettlementCommands.Fee.class,
+            SettlementCommands.Funding.class,
+            SettlementCommands.Basis.class,
             SendCommand.class
         },
         footer = {

@@ -20,7 +20,8 @@ record PriceLine(
         BigDecimal price,
         String problem,
         PriceLine otherReading,
-        List<BigDecimal> candidates, PriceTime time) {
+        List<BigDecimal> candidates,
+        PriceTime time) {
     enum Kind {
         TITLE,
         HEADER,

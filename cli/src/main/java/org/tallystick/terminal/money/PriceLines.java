@@ -15,7 +15,7 @@ final class PriceLines implements AutoCloseable {
     private final Thread thread;
     private final PriceTable table;
     private volatile boolean hasEnded;
-private volatile boolean isWaiting;
+    private volatile boolean isWaiting;
     private volatile IOException failure;
 
     /** Opens the stream, which for a named pipe waits for a writer. */
@@ -37,9 +37,11 @@ private volatile boolean isWaiting;
     }
 
     /** Whether every line that a pipe's writer has written so far was taken. */
-boolean isDrained() { return isWaiting && waiting.isEmpty(); }
+    boolean isDrained() {
+        return isWaiting && waiting.isEmpty();
+    }
 
-/** Whether every line was taken. Throws if the stream ended with a failure. */
+    /** Whether every line was taken. Throws if the stream ended with a failure. */
     boolean isOver() throws IOException {
         boolean isOver = hasEnded && waiting.isEmpty();
         if (isOver && failure != null) {
@@ -61,19 +63,21 @@ boolean isDrained() { return isWaiting && waiting.isEmpty(); }
     }
 
     /** Notes when the thread waits for the writer. */
-private final class Pipe extends FilterInputStream {
-Pipe(InputStream in) { super(in); }
+    private final class Pipe extends FilterInputStream {
+        Pipe(InputStream in) {
+            super(in);
+        }
 
-@Override
-public int read(byte[] bytes, int offset, int length) throws IOException {
-isWaiting = available() == 0;
-int count = super.read(bytes, offset, length);
-isWaiting = false;
-return count;
-}
-}
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            isWaiting = available() == 0;
+            int count = super.read(bytes, offset, length);
+            isWaiting = false;
+            return count;
+        }
+    }
 
-@Override
+    @Override
     public void close() {
         thread.interrupt();
     }

@@ -43,7 +43,7 @@ final class PriceTable {
     private final boolean isPipe;
     private final NumberForm stated;
     private final TimeColumns times;
-private final Receiver receiver;
+    private final Receiver receiver;
     private final Deque<Supplier<PriceLine>> ahead = new ArrayDeque<>();
 
     /** First lines, which are titles if a header follows. */
@@ -62,7 +62,7 @@ private final Receiver receiver;
 
     /** The writer of a pipe may die within a line, so there a line counts only with its line break. */
     PriceTable(boolean isPipe, NumberForm stated, TimeColumns times, Receiver receiver) {
-this.times = times;
+        this.times = times;
         this.isPipe = isPipe;
         this.stated = stated;
         this.receiver = receiver;
@@ -148,14 +148,17 @@ this.times = times;
         boolean isLikeRow = text.length() <= MOST_LENGTH
                 && Objects.equals(separator, separator(headerLine))
                 && fields.size() <= COLUMNS.size();
-        Row row = new Row(number, numbers, fields.size() == 1 ? null : fields.get(0), fields.get(fields.size() - 1), null);
-ahead.add(() -> new PriceLine(
+        Row row = new Row(
+                number, numbers, fields.size() == 1 ? null : fields.get(0), fields.get(fields.size() - 1), null);
+        ahead.add(() -> new PriceLine(
                 Kind.TITLE,
                 row.number,
                 null,
                 null,
                 "Skipped as a title, because it is above the header.",
-                isLikeRow ? row.priced(separator, null) : null, List.of(), null));
+                isLikeRow ? row.priced(separator, null) : null,
+                List.of(),
+                null));
     }
 
     private static boolean isSkipped(List<String> fields) {
@@ -164,7 +167,9 @@ ahead.add(() -> new PriceLine(
 
     private boolean isHeader(List<String> names) {
         return !isSkipped(names)
-                && names.contains(PRICE) && (names.contains(SYMBOL) || names.size() == 1 + times.among(names).size())
+                && names.contains(PRICE)
+                && (names.contains(SYMBOL)
+                        || names.size() == 1 + times.among(names).size())
                 && names.stream().noneMatch(NUMBER.asMatchPredicate());
     }
 
@@ -194,7 +199,7 @@ ahead.add(() -> new PriceLine(
     }
 
     private String unknown(List<String> names) {
-List<String> ofTime = times.among(names);
+        List<String> ofTime = times.among(names);
         return names.stream()
                 .filter(name -> !name.isEmpty() && !COLUMNS.contains(name) && !ofTime.contains(name))
                 .map(name -> Spelling.withHint(name, COLUMNS))
@@ -214,8 +219,18 @@ List<String> ofTime = times.among(names);
             return;
         }
         PriceTime time;
-try { time = times.read(columns, fields); } catch (IllegalArgumentException e) { refuse(e.getMessage()); return; }
-Row row = new Row(number, numbers, columns.contains(SYMBOL) ? fields.get(columns.indexOf(SYMBOL)) : null, fields.get(columns.indexOf(PRICE)), time);
+        try {
+            time = times.read(columns, fields);
+        } catch (IllegalArgumentException e) {
+            refuse(e.getMessage());
+            return;
+        }
+        Row row = new Row(
+                number,
+                numbers,
+                columns.contains(SYMBOL) ? fields.get(columns.indexOf(SYMBOL)) : null,
+                fields.get(columns.indexOf(PRICE)),
+                time);
         numbers.learn(row.written);
         Row other = hasTwoReadings && separator != null && header.isEmpty()
                 ? new Row(number, numbers, unsplit.group(1), unsplit.group(2), time)
@@ -224,14 +239,16 @@ Row row = new Row(number, numbers, columns.contains(SYMBOL) ? fields.get(columns
     }
 
     /** Of a line without a header. */
-private static List<String> columnsOf(List<String> fields) {
-int time = fields.size() == 2 || fields.size() == 3 ? TimeColumns.placeIn(fields) : -1;
-List<String> columns = new ArrayList<>(fields.size() == (time < 0 ? 1 : 2) ? List.of(PRICE) : COLUMNS);
-if (time >= 0) { columns.add(time, TimeColumns.TIME); }
-return columns;
-}
+    private static List<String> columnsOf(List<String> fields) {
+        int time = fields.size() == 2 || fields.size() == 3 ? TimeColumns.placeIn(fields) : -1;
+        List<String> columns = new ArrayList<>(fields.size() == (time < 0 ? 1 : 2) ? List.of(PRICE) : COLUMNS);
+        if (time >= 0) {
+            columns.add(time, TimeColumns.TIME);
+        }
+        return columns;
+    }
 
-private String problemOf(List<String> fields, List<String> columns) {
+    private String problemOf(List<String> fields, List<String> columns) {
         if (fields.size() != columns.size()) {
             return "It has " + Wording.count(fields.size(), "field") + ": expected " + String.join(",", columns) + ".";
         }
@@ -268,7 +285,8 @@ private String problemOf(List<String> fields, List<String> columns) {
                     price,
                     problem,
                     unsplit,
-                    isInDoubt ? numbers.candidates(written) : List.of(), time);
+                    isInDoubt ? numbers.candidates(written) : List.of(),
+                    time);
         }
     }
 

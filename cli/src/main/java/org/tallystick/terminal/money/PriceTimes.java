@@ -58,6 +58,9 @@ final class PriceTimes {
     private static final double LAST_SECOND = 1e11;
     private static final Duration DAY = Duration.ofDays(1);
 
+/** A time without a date that is further out of order belongs to another day. */
+private static final Duration DISORDER = Duration.ofHours(1);
+
     private final InstantSource clock;
     private final List<ZoneId> zones;
     private List<DateTimeFormatter> dayOrders = List.of(DAY_FIRST, MONTH_FIRST);
@@ -161,12 +164,13 @@ final class PriceTimes {
             String date = parts.group("date") + " " + Objects.toString(parts.group("year"), "");
             return nearest(days(date.strip()).stream().map(time::atDate).toList(), zone);
         }
-        // A long step back is the next day, and a short one is a row out of order.
-        LocalDateTime earliest = lastTimeOfDay.minusHours(1);
+        
+        LocalDateTime earliest = lastTimeOfDay.minus(DISORDER);
         lastTimeOfDay = earliest.with(time).plusDays(time.isBefore(earliest.toLocalTime()) ? 1 : 0);
         LocalDateTime today = time.atDate(LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC));
-        PriceTime near = nearest(List.of(today.minus(DAY), today, today.plus(DAY)), zone);
-        return new PriceTime(near.instant(), lastTimeOfDay.toInstant(ZoneOffset.UTC), true);
+        Instant near = nearest(List.of(today.minus(DAY), today, today.plus(DAY)), zone).instant();
+boolean isYesterday = near.isAfter(clock.instant().plus(DISORDER));
+return new PriceTime(isYesterday ? near.minus(DAY) : near, lastTimeOfDay.toInstant(ZoneOffset.UTC), true);
     }
 
     private static ZoneId zone(String text) {

@@ -29,6 +29,7 @@ import org.tallystick.client.clearing.StatementEntry;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.EngineTime;
+import org.tallystick.codecs.events.DebtChangedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
@@ -58,7 +59,7 @@ import picocli.CommandLine.Option;
         name = "statement",
         description = {
             "Lists the movements of money in accounts, oldest first.",
-            "Liquidations and deleveraging follow, except in CSV.",
+            "Liquidations, deleveraging, expiries and debts follow, except in CSV.",
             "Purged movements come from a backup or a feed process. If any may be missing, it exits with 1.",
             "A key needs the role trade or read, and view for the accounts of other participants."
         },
@@ -89,7 +90,7 @@ public final class StatementCommand extends AboutAccounts {
             split = ",",
             description =
                     "Only these: deposit, withdrawal, transfer, trade, fee, rebate, bust, settlement, funding, close-out,"
-                            + " hold or release. Default: all but the last two, which leave the balance as it is.")
+                            + " refund, debt, hold or release. Default: all but the last two, which leave the balance as it is.")
     private List<String> kindWords = new ArrayList<>();
 
     @Option(
@@ -125,7 +126,10 @@ public final class StatementCommand extends AboutAccounts {
     /** By their events, which may be read twice. */
     private final NavigableMap<Long, Closing> closings = new TreeMap<>();
 
+    private final NavigableMap<Long, DebtRow> debts = new TreeMap<>();
+
     private Predicate<StatementEntry> isWanted;
+    private Predicate<DebtRow> isDebtWanted;
     private Predicate<Closing> isClosingWanted;
     private long earlierRows;
     private boolean hasHeader;
@@ -139,7 +143,7 @@ public final class StatementCommand extends AboutAccounts {
 
     private long keptNs;
 
-    /** A liquidation or deleveraging, which need not move money. */
+    /** A liquidation, deleveraging or expiry, which need not move money. */
     private record Closing(long seq, long timeNs, LiquidationNotice notice, ClearedInstrument instrument) {}
 
     @Override
@@ -162,6 +166,7 @@ public final class StatementCommand extends AboutAccounts {
                 .toList();
         accounts.clear();
         closings.clear();
+        debts.clear();
         delisted.clear();
         lacksClosings = false;
         clearRows();
@@ -193,7 +198,13 @@ public final class StatementCommand extends AboutAccounts {
                                     .map(row -> row.json(owner(row.account())))
                                     .toList())
                     .put("earlierEntries", earlierRows)
-                    .put("liquidations", shownClosings().map(this::json).toList());
+                    .put("liquidations", closingsJson(false))
+                    .put("expiries", closingsJson(true))
+                    .put(
+                            "debts",
+                            shownDebts()
+                                    .map(it -> it.addTo(json(accounts.get(it.accountId()))))
+                                    .toList());
         } else {
             printTable(rows);
         }
@@ -232,9 +243,15 @@ public final class StatementCommand extends AboutAccounts {
         isWanted = entry -> (kinds.isEmpty() ? !entry.isHold() : kinds.contains(entry.kind()))
                 && isAbout.test(entry.asset(), entry.instrumentId())
                 && isInTime.test(entry.timeNs());
-        isClosingWanted = it -> (kinds.isEmpty() || kinds.contains(TransferKind.CLOSE_OUT))
+        isClosingWanted = it -> (kinds.isEmpty()
+                        || kinds.contains(
+                                it.notice.closed().isExpiry() ? TransferKind.SETTLEMENT : TransferKind.CLOSE_OUT))
                 && isAbout.test(it.instrument.quote(), it.instrument.id())
                 && isInTime.test(it.timeNs);
+        isDebtWanted = it -> accounts.containsKey(it.accountId())
+                && (kinds.isEmpty() || kinds.contains(TransferKind.DEBT))
+                && isAbout.test(it.asset(), it.instrumentId())
+                && isInTime.test(it.timeNs());
     }
 
     /** From one participant's history at a feed process, unless the event stream reaches further back. */
@@ -267,7 +284,7 @@ public final class StatementCommand extends AboutAccounts {
             }
         }
         if (lacksClosings) {
-            warn("liquidations in delisted instruments are left out; their payments are listed");
+            warn("liquidations and expiries in delisted instruments are left out; their payments are listed");
         }
     }
 
@@ -382,6 +399,12 @@ public final class StatementCommand extends AboutAccounts {
                 StatementEntry.of(transfer, feed.ledger().asset(transfer.assetId()), seq, timeNs).stream()
                         .filter(entry -> accounts.containsKey(entry.accountId()))
                         .forEach(entries);
+            } else if (templateId == DebtChangedDecoder.TEMPLATE_ID) {
+                DebtChangedDecoder event = new DebtChangedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                DebtRow row = DebtRow.of(seq, timeNs, event, feed.ledger().asset(event.assetId()));
+                if (isDebtWanted.test(row)) {
+                    keepNewest(debts, seq, row);
+                }
             }
             LiquidationNotice notice = LiquidationNotice.of(templateId, buffer, offset);
             if (notice != null && accounts.containsKey(notice.closed().accountId())) {
@@ -439,18 +462,34 @@ public final class StatementCommand extends AboutAccounts {
         if (closing.instrument == null) {
             lacksClosings = !isCsv;
         } else if (isClosingWanted.test(closing)) {
-            closings.put(closing.seq, closing);
-            if (closings.size() > Objects.requireNonNullElse(last, USUAL_ROWS)) {
-                closings.pollFirstEntry();
-            }
+            keepNewest(closings, closing.seq, closing);
         }
     }
 
-    /** Those of the time that the rows cover. */
+    private <T> void keepNewest(NavigableMap<Long, T> bySeq, long seq, T value) {
+        bySeq.put(seq, value);
+        if (bySeq.size() > Objects.requireNonNullElse(last, USUAL_ROWS)) {
+            bySeq.pollFirstEntry();
+        }
+    }
+
+    private boolean isCoveredByRows(long timeNs) {
+        return earlierRows == 0 || timeNs >= newest.element().entry().timeNs();
+    }
+
     private Stream<Closing> shownClosings() {
-        return closings.values().stream()
-                .filter(it -> earlierRows == 0
-                        || it.timeNs >= newest.element().entry().timeNs());
+        return closings.values().stream().filter(it -> isCoveredByRows(it.timeNs));
+    }
+
+    private Stream<DebtRow> shownDebts() {
+        return debts.values().stream().filter(it -> isCoveredByRows(it.timeNs()));
+    }
+
+    private List<JsonFields> closingsJson(boolean ofExpiry) {
+        return shownClosings()
+                .filter(it -> it.notice.closed().isExpiry() == ofExpiry)
+                .map(this::json)
+                .toList();
     }
 
     private NameDirectory.Account accountOf(Closing closing) {
@@ -479,8 +518,14 @@ public final class StatementCommand extends AboutAccounts {
                     + " left out; see --last and --csv");
         }
         print(table, "no movements", "time", "account", "asset", "kind", "cause");
+        Map<Long, String> notes = new TreeMap<>();
         shownClosings()
-                .forEach(it -> print(second(it.timeNs) + " " + it.notice.line(label(accountOf(it)), it.instrument)));
+                .forEach(it -> notes.put(
+                        it.seq, second(it.timeNs) + " " + it.notice.line(label(accountOf(it)), it.instrument)));
+        shownDebts()
+                .forEach(it ->
+                        notes.put(it.seq(), second(it.timeNs()) + " " + it.line(label(accounts.get(it.accountId())))));
+        notes.values().forEach(this::print);
     }
 
     private JsonFields json(Closing it) {

@@ -14,16 +14,18 @@ final class TimeColumns {
 
     /** The best first: the source's own time comes before that of a recorder, or of the start of a candle. */
     private static final List<Pattern> HEADINGS = Stream.of(
-                    "(event|exchange|source|price|index|publish|close|date|unix|utc)?(time|timestamp|ts)(event)?" + UNIT,
+                    "(event|exchange|source|price|index|publish|close|date|unix|utc)?(time|timestamp|ts)(event)?"
+                            + UNIT,
                     "(t|dt|unix|epoch|utc|when|at|asof|stamp|(last)?updated?(at)?|(published|observed)(at)?)" + UNIT,
                     "(uhr)?zeit(stempel|punkt)?|heure|horodatage|hora|ora|tijd|время|时间|時間|日時|時刻",
                     ".*(time|timestamp)" + UNIT + "|timestamp.*|tsrecv|(created|received|recorded)(at)?")
             .map(Pattern::compile)
             .toList();
 
-    private static final Pattern DATE = Pattern.compile("((trade|trading|price|asof)?(date|day)|datum|fecha|дата|日期|日付)" + UNIT);
-    private static final Pattern OF_OTHER_THINGS =
-            Pattern.compile("expir|matur|deliver|settle|funding|next|list|launch|until|zone|uptime|realtime|^symbol$|^price$");
+    private static final Pattern DATE =
+            Pattern.compile("((trade|trading|price|asof)?(date|day)|datum|fecha|дата|日期|日付)" + UNIT);
+    private static final Pattern OF_OTHER_THINGS = Pattern.compile(
+            "expir|matur|deliver|settle|funding|next|list|launch|until|zone|uptime|realtime|^symbol$|^price$");
     private static final Pattern UNIX_TIME = Pattern.compile("[12]\\d{9}(\\d{3}){0,3}(\\.\\d+)?");
 
     private final String stated;

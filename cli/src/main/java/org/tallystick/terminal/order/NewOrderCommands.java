@@ -17,6 +17,7 @@ import org.tallystick.client.clearing.Position;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.types.ExecType;
@@ -166,7 +167,7 @@ final class NewOrderCommands {
                         + position(instrument).toPlainString() + "."
                         + (phrase.isBracket() ? " For a bracket that opens one, say 'reduce-only-legs'." : "");
             } else if (reason == RejectReason.STALE_PRICE) {
-                hint = "\nSee 'tally instrument show " + instrument.symbol() + "'.";
+                hint = "\n'tally instrument list' shows which derivative is stale.";
             }
             return fail(
                     new JsonFields()
@@ -250,6 +251,7 @@ final class NewOrderCommands {
                 "Closes a position in a future or a perpetual: [QUANTITY] SYMBOL, then any order attributes.",
                 "It sends a reduce-only order for the whole position, at the market unless you say otherwise."
                         + " With a limit, what does not trade at once is cancelled, unless you say day, gtc or until."
+                        + " In an auction, it waits for the uncross."
             },
             footer = {
                 "  tally order close GOLD",
@@ -276,15 +278,17 @@ final class NewOrderCommands {
             }
             if (!hasQuantity) {
                 BigDecimal most = BigDecimal.valueOf(instrument.maxQty(), instrument.qtyDecimals());
-                BigDecimal least = BigDecimal.valueOf(instrument.minQty(), instrument.qtyDecimals());
+                BigDecimal least = BigDecimal.valueOf(
+                        desk().hasFairClearing() ? 0 : instrument.minQty(), instrument.qtyDecimals());
                 if (position.abs().compareTo(most) > 0) {
                     warn("the position is " + position.toPlainString() + ", and one order closes at most "
                             + most.toPlainString());
                 }
-                // The exchange cuts it to the position, so the rest of a position below the smallest order closes too.
+                // Older rules need the minimum quantity, and then cut the order to the position.
                 words.add(0, position.abs().min(most).max(least).toPlainString());
             }
-            words.addAll(2, OrderPhrase.closingTerms(words.subList(2, words.size()), options()));
+            boolean joinsAuction = desk().hasSolvency() && CallPhases.include(instrument.phase());
+            words.addAll(2, OrderPhrase.closingTerms(words.subList(2, words.size()), options(), joinsAuction));
             words.add(0, position.signum() > 0 ? "sell" : "buy");
             OrderPhrase phrase = new OrderPhrase(words, options());
             return enter(desk().hasSolvency() ? phrase.allReduceOnly() : phrase);

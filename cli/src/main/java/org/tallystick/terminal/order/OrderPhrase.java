@@ -147,9 +147,9 @@ final class OrderPhrase {
 
     /**
      * The terms that make an order of these words and options close a position. Without a price it is a market order. With
-     * only a limit it is immediate or cancel, unless it has a time in force.
+     * only a limit it is immediate or cancel, unless it has a time in force or is for an auction.
      */
-    static List<String> closingTerms(List<String> words, Map<String, String> options) {
+    static List<String> closingTerms(List<String> words, Map<String, String> options, boolean joinsAuction) {
         Set<String> said = new HashSet<>(options.keySet());
         words.stream()
                 .map(word -> OrderTerm.of(word.startsWith("@") ? AT : word))
@@ -159,7 +159,7 @@ final class OrderPhrase {
         if (Stream.of(TYPES, TRIGGERS).flatMap(List::stream).noneMatch(said::contains)) {
             if (!said.contains(AT)) {
                 terms.add(MARKET);
-            } else if (TIMES.stream().noneMatch(said::contains)) {
+            } else if (!joinsAuction && TIMES.stream().noneMatch(said::contains)) {
                 terms.add("ioc");
             }
         }

@@ -52,6 +52,9 @@ final class ClearingOptions {
     @Mixin
     private MarginOptions margins;
 
+    @Mixin
+    private SettlementOptions settlement;
+
     @Option(
             names = "--multiplier",
             paramLabel = "N",
@@ -67,7 +70,8 @@ final class ClearingOptions {
     @Option(
             names = "--index",
             paramLabel = "PRICE",
-            description = "Its first index, near which computed marks stay. It is also the default of --mark.")
+            description =
+                    "Its first index, near which computed marks stay. With any basis, it is also the default of --mark.")
     private String index;
 
     @Option(
@@ -91,6 +95,9 @@ final class ClearingOptions {
 
     @Option(names = "--max-positions", paramLabel = "N", description = "Most accounts in it; default: 131072.")
     private String maxPositions;
+
+    /** Of the planned derivative, once its terms are checked. */
+    private Contract contract;
 
     /** The asset of its prices, or null. */
     String quote() {
@@ -121,6 +128,9 @@ final class ClearingOptions {
                 || budget != null
                 || margins.maxPriceAgeMs() != ClearingTerms.ABSENT
                 || isFuture && index != null;
+        if (settlement.isGiven()) {
+            return TerminalSession.FAIR_CLEARING_RULES;
+        }
         return isNewer ? TerminalSession.SOLVENCY_RULES : TerminalSession.CLEARING_RULES;
     }
 
@@ -134,9 +144,15 @@ final class ClearingOptions {
         if (budget != null) {
             requests.budget(budget, lead + "without budget and prices. See 'tally money --help'.");
         }
+        if (settlement.isGiven()) {
+            settlement
+                    .requests(added, contract.rangePpm())
+                    .forEach(each -> each.send(
+                            desk, lead + "without its settlement terms and prices. See 'tally money --help'."));
+        }
         if (mark() != null) {
             new OperatorRequest("MarkRequest", added)
-                    .set("price", mark())
+                    .set("price", mark == null ? firstAnchor(added) : mark)
                     .send(desk, lead + "takes no orders until 'tally money mark' gives it a mark.");
         }
         if (index != null) {
@@ -144,8 +160,14 @@ final class ClearingOptions {
         }
     }
 
+    private String firstAnchor(Tradable added) {
+        long ticks = Amounts.price(added, index) / added.tickSize();
+        return added.priceText(contract.anchor(ticks, settlement.basisPpm()) * added.tickSize());
+    }
+
     /** Checks which options go together, which needs no exchange. */
     void check(boolean isSpread) {
+        settlement.check(isFuture, isPerpetual);
         boolean hasDerivativeTerms = margins.isGiven()
                 || Stream.of(multiplier, mark, index, priceGuard, budget, markInterval, maxPositions)
                         .anyMatch(Objects::nonNull);
@@ -213,6 +235,17 @@ final class ClearingOptions {
                 quote);
         if (base != null) {
             checkWhole("A lot is", lot, base);
+        } else {
+            contract = new Contract(
+                    terms,
+                    new Contract.Units(
+                            planned.tickSize(),
+                            planned.lotSize(),
+                            planned.priceDecimals(),
+                            planned.qtyDecimals(),
+                            quote.decimals(),
+                            0));
+            settlement.requests(planned, contract.rangePpm());
         }
         return terms;
     }

@@ -45,7 +45,7 @@ record ClearingView(ClearedInstrument instrument) {
     }
 
     /** Adds a row with a name and a value for each parameter. */
-    TextTable addTo(TextTable table) {
+    TextTable addTo(TextTable table, boolean hasFairClearing) {
         ClearingTerms terms = instrument.terms();
         table.row("quote asset", instrument.quote().symbol());
         if (!instrument.isDerivative()) {
@@ -55,10 +55,10 @@ record ClearingView(ClearedInstrument instrument) {
         if (instrument.makerFeePpm() != terms.makerFeePpm() || instrument.takerFeePpm() != terms.takerFeePpm()) {
             table.row("your fees", fees(instrument.makerFeePpm(), instrument.takerFeePpm()));
         }
-        return instrument.isDerivative() ? addDerivative(table, terms) : table;
+        return instrument.isDerivative() ? addDerivative(table, terms, hasFairClearing) : table;
     }
 
-    private TextTable addDerivative(TextTable table, ClearingTerms terms) {
+    private TextTable addDerivative(TextTable table, ClearingTerms terms, boolean hasFairClearing) {
         for (ClearingTerms.Tier tier : terms.tiers()) {
             table.row(
                     "margin",
@@ -88,6 +88,9 @@ record ClearingView(ClearedInstrument instrument) {
             table.row("positions", "at most " + terms.maxPositions());
         }
         if (!instrument.isExpired()) {
+            if (hasFairClearing) {
+                new SettlementView(instrument).addTo(table);
+            }
             new SafeguardsView(instrument).addTo(table);
         }
         return table;
@@ -147,10 +150,10 @@ record ClearingView(ClearedInstrument instrument) {
                 .put("index", instrument.index())
                 .put("pool", instrument.pool())
                 .put("expired", instrument.isExpired());
-        return new SafeguardsView(instrument).addTo(json);
+        return new SafeguardsView(instrument).addTo(new SettlementView(instrument).addTo(json));
     }
 
-    private static Integer orNull(int value) {
+    static Integer orNull(int value) {
         return value == ClearingTerms.ABSENT ? null : value;
     }
 }

@@ -37,6 +37,9 @@ public final class DictionaryCommand extends DeskCommand {
     private final CommandDefinition definition;
     private final Map<CommandParameter, ArgSpec> arguments = new LinkedHashMap<>();
 
+    /** Null unless it takes a final price. */
+    private OptionSpec confirmation;
+
     private DictionaryCommand(CommandDefinition definition) {
         this.definition = definition;
     }
@@ -97,6 +100,16 @@ public final class DictionaryCommand extends DeskCommand {
             spec.add(argument);
             arguments.put(parameter, argument);
         }
+        if (OperatorRequest.takesFinalPrice(definition)) {
+            confirmation = OptionSpec.builder("--confirm")
+                    .order(BEFORE_OTHER_OPTIONS)
+                    .type(boolean.class)
+                    .initialValue(false)
+                    .description(
+                            "The final price is right, even if it is beyond the price guard. This cannot be undone.")
+                    .build();
+            spec.add(confirmation);
+        }
         return spec;
     }
 
@@ -148,7 +161,11 @@ public final class DictionaryCommand extends DeskCommand {
     protected int run() {
         OperatorRequest request = new OperatorRequest(definition);
         arguments.forEach((parameter, argument) -> request.set(parameter, argument.getValue()));
-        request.send(desk(), "Nothing was changed.");
+        if (confirmation != null && confirmation.<Boolean>getValue()) {
+            request.sendConfirmed(desk(), "Nothing was changed.");
+        } else {
+            request.send(desk(), "Nothing was changed.");
+        }
         JsonFields json = new JsonFields().put("command", definition.terminal());
         List<String> parts = new ArrayList<>();
         for (CommandParameter parameter : definition.parameters()) {

@@ -21,6 +21,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.terminal.console.CommandGroup;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.Amounts;
+import org.tallystick.terminal.desk.BasisAdvice;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.Inbox;
@@ -258,7 +259,8 @@ public final class InstrumentCommand extends CommandGroup {
             }
             TextTable terms = new TextTable("", "");
             if (cleared != null) {
-                new ClearingView(cleared).addTo(terms.row("kind", new ClearingView(cleared).kind()));
+                new ClearingView(cleared)
+                        .addTo(terms.row("kind", new ClearingView(cleared).kind()), desk().hasFairClearing());
             }
             view.addTo(terms).lines("").stream().skip(1).forEach(line -> say("  %s", line));
             if (clearing.isDerivative() && clearing.mark() == null) {
@@ -309,6 +311,15 @@ public final class InstrumentCommand extends CommandGroup {
                                 all.stream()
                                         .map(each -> json(each, cleared.get(each.id())))
                                         .toList()));
+            }
+            List<String> old = cleared.values().stream()
+                    .filter(each -> SafeguardsView.appliesTo(each) && new SettlementView(each).hasOldTerms())
+                    .map(ClearedInstrument::symbol)
+                    .sorted()
+                    .toList();
+            if (!old.isEmpty() && desk().hasFairClearing()) {
+                warn("still on the liquidation or funding terms of version 4: " + String.join(", ", old)
+                        + ". See 'tally instrument show " + old.get(0) + "'.");
             }
             List<String> safeguards = SafeguardsView.headings(cleared.values());
             TextTable table = new TextTable(Stream.of(
@@ -362,9 +373,14 @@ public final class InstrumentCommand extends CommandGroup {
                     desk().ask(() -> desk().session().indicative(it.id())).first(AuctionIndicativeDecoder::new));
             ProtectionView view = ProtectionView.of(desk(), it);
             ClearedInstrument cleared = directory().cleared().get(it.id());
+            BasisAdvice advice = BasisAdvice.read(desk(), cleared);
+            if (advice != null) {
+                warn(advice.text());
+            }
             if (isJson()) {
-                return print(
-                        view.addTo(json(it, cleared).put("indicative", auction == null ? null : auction.json(it))));
+                return print(view.addTo(json(it, cleared)
+                        .put("indicative", auction == null ? null : auction.json(it))
+                        .optional("suggestedBasisPpm", advice == null ? null : advice.basisPpm())));
             }
             TextTable table = new TextTable("symbol", symbol);
             if (!it.description().isEmpty()) {
@@ -384,7 +400,7 @@ public final class InstrumentCommand extends CommandGroup {
                 table.row("indicative", auction.text(it));
             }
             if (cleared != null) {
-                new ClearingView(cleared).addTo(table);
+                new ClearingView(cleared).addTo(table, desk().hasFairClearing());
             }
             if (!view.isProtected()) {
                 table.row(SafeguardsView.appliesTo(cleared) ? "collar, bands" : "protection", "none");

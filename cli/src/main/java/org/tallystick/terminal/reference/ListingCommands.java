@@ -29,7 +29,7 @@ final class ListingCommands {
             name = "amend",
             description = {
                 "Changes an instrument's tick, lot, order sizes, fees or name while it trades.",
-                "Orders that do not fit the new tick or lot are cancelled, and so are buys that cannot fund a higher fee. All others keep their priority. A key needs the role market, and for a derivative's tick also money."
+                "Stops are rounded to a new tick, from version 5 of the rules. Other orders that do not fit the new tick or lot are cancelled, and so are buys that cannot fund a higher fee. All others keep their priority. A key needs the role market, and for a derivative's tick also money."
             },
             footer = {
                 "  tally instrument amend ABC --tick 0.05",

@@ -1,6 +1,7 @@
 package org.tallystick.terminal.reference;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.protection.Owner;
 import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.DataDictionary;
@@ -31,6 +33,10 @@ import org.tallystick.terminal.desk.Wording;
 public final class OperatorRequest {
     /** The version of the rules that brought limits, protection and schedules. */
     static final int CONTROL_RULES = 3;
+
+    private static final String PRICE = "price";
+    private static final int RATE_DECIMALS = 9;
+    private static final int CONFIRMATION_ATTEMPTS = 20;
 
     private final OperatorCommand command;
     private final Map<CommandParameter, String> namesAndAmounts = new HashMap<>();
@@ -131,6 +137,56 @@ public final class OperatorRequest {
         }
     }
 
+    static boolean takesFinalPrice(CommandDefinition definition) {
+        return Set.of("FinalPriceRequest", "DelistRequest")
+                .contains(definition.message().name());
+    }
+
+    /** As {@link #send}, and confirms a final price that the guard holds. */
+    void sendConfirmed(TerminalSession desk, String lead) {
+        try {
+            send(desk, lead);
+        } catch (CommandFailure e) {
+            if (!e.is(RejectReason.PRICE_JUMP)) {
+                throw e;
+            }
+            confirm(desk, lead);
+        }
+    }
+
+    /** Any index price clears or replaces the held one. So price and confirmation leave together, and again if one came between. */
+    private void confirm(TerminalSession desk, String lead) {
+        OperatorCommand confirmation = OperatorCommand.of("PriceConfirmationRequest")
+                .set("instrumentId", instrument.id())
+                .set(PRICE, command.number(command.definition().parameter(PRICE)));
+        for (int attempt = 0; attempt < CONFIRMATION_ATTEMPTS; attempt++) {
+            RequestOutcome answer = desk.requestAll(
+                            List.of(
+                                    () -> desk.session().command(command),
+                                    () -> desk.session().command(confirmation)),
+                            () -> "instrument show " + instrument.symbol())
+                    .get(0);
+            if (answer.reason() != RejectReason.PRICE_JUMP) {
+                checkWithBound(desk.facts().of(instrument), answer, lead);
+                return;
+            }
+            if (!SafeguardsView.appliesTo(desk.directory().cleared().get(instrument.id()))) {
+                if (isDelisting()) {
+                    new OperatorRequest("DelistRequest", instrument)
+                            .send(desk, instrument.symbol() + " has expired, but is still listed.");
+                }
+                return;
+            }
+        }
+        throw new CommandFailure(
+                RejectReason.NO_HELD_PRICE,
+                lead + " Other prices keep replacing the held one. Stop the price feed, and repeat the command.");
+    }
+
+    private boolean isDelisting() {
+        return "DelistRequest".equals(command.definition().message().name());
+    }
+
     /** Whether the exchange had booked it before, under the same reference. */
     public boolean isRepeated() {
         return isRepeated;
@@ -142,6 +198,9 @@ public final class OperatorRequest {
         if (units != OperatorCommand.ABSENT
                 && (answer.badField().endsWith("Ppm") || asset == null && instrument == null)) {
             facts.with("event.badFieldBound", units);
+        } else if (units != OperatorCommand.ABSENT && "rate".equals(answer.badField())) {
+            bound = DecimalText.toShortString(units, RATE_DECIMALS);
+            facts.with("event.badFieldBound", bound);
         } else if (units != OperatorCommand.ABSENT) {
             bound = asset == null
                     ? instrument.priceText(units)
@@ -156,15 +215,24 @@ public final class OperatorRequest {
             }
             if (e.is(RejectReason.PRICE_JUMP)
                     && bound != null
+                    && PRICE.equals(answer.badField())
                     && !"money confirm".equals(command.definition().terminal())) {
-                e.remediedBy(
-                        "money",
-                        "confirm",
-                        instrument.symbol(),
-                        understood(command.definition().parameter("price")));
+                e.remediedBy(confirmingWords());
+            } else if (e.is(RejectReason.STALE_PRICE)) {
+                e.remediedBy("instrument", "list");
             }
             throw e;
         }
+    }
+
+    private String[] confirmingWords() {
+        String price = understood(command.definition().parameter(PRICE));
+        if (isDelisting()) {
+            return new String[] {"instrument", "delist", instrument.symbol(), "--price", price, "--confirm"};
+        }
+        return takesFinalPrice(command.definition())
+                ? new String[] {"money", "final", instrument.symbol(), price, "--confirm"}
+                : new String[] {"money", "confirm", instrument.symbol(), price};
     }
 
     /** Ends the command if the exchange rejected it, with the cause and the offending field. */
@@ -196,7 +264,7 @@ public final class OperatorRequest {
                 && command.definition()
                         .terminal()
                         .matches(
-                                "instrument (amend|phase|end-auction|halt|resume|protect|reference|schedule|step)|money (budget|guard|confirm)");
+                                "instrument (amend|phase|end-auction|halt|resume|protect|reference|schedule|step)|money (budget|guard|confirm|liquidation-fee|funding-terms|basis)");
         return isShown
                 ? "instrument show " + instrument.symbol()
                 : "watch --topic " + (asset == null ? "all" : "money") + " --once --from-seq " + firstSeq;

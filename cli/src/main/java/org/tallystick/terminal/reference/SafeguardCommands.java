@@ -33,7 +33,11 @@ public final class SafeguardCommands {
             ClearedInstrument now = requests().derivative();
             return isJson()
                     ? print(new JsonFields().put("symbol", symbol).put("clearing", ClearingView.json(now)))
-                    : print(new ClearingView(now).addTo(new TextTable("symbol", symbol)), "", "symbol", symbol);
+                    : print(
+                            new ClearingView(now).addTo(new TextTable("symbol", symbol), desk().hasFairClearing()),
+                            "",
+                            "symbol",
+                            symbol);
         }
     }
 
@@ -91,7 +95,7 @@ public final class SafeguardCommands {
     @Command(
             name = "guard",
             description = {
-                "Sets how far an index or a given mark may jump without confirmation.",
+                "Sets how far an index, mark or final price may jump without confirmation.",
                 "While a price is held, orders must reduce a position. A key needs the role market or money."
             },
             footer = {"  tally money guard BTC-PERP 10", "  tally money guard BTC-PERP off"})
@@ -121,7 +125,7 @@ public final class SafeguardCommands {
     @Command(
             name = "confirm",
             description = {
-                "Applies the index or mark that the price guard has rejected.",
+                "Applies the price that the price guard has rejected.",
                 "Check it first: it can liquidate positions, and cannot be undone. A key needs the role money."
             },
             footer = "  tally money confirm BTC-PERP 52000")

@@ -21,7 +21,8 @@ record SafeguardRequests(TerminalSession desk, Tradable instrument) {
     /** In percent: above a real move between two prices of a feed, and far below a slipped digit. */
     static final String DEFAULT_GUARD = "10";
 
-    static final String GUARD_HELP = "Hold an index or a given mark that jumps by more, until it is confirmed.";
+    static final String GUARD_HELP =
+            "Hold an index, a given mark or a final price that jumps by more, until it is confirmed.";
 
     /** A typed guard as its request takes it; null for off. */
     static String maxJump(String typed) {

@@ -10,6 +10,7 @@ import org.tallystick.client.clearing.Safeguards;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.Wording;
@@ -91,10 +92,12 @@ public record SafeguardsView(ClearedInstrument instrument) {
             table.row("needs", lack());
         }
         if (it.heldPrice() != null) {
+            String price = instrument.symbol() + " " + it.heldPrice().toPlainString();
             table.row(
                     "if it is right",
-                    "tally money confirm " + instrument.symbol() + " "
-                            + it.heldPrice().toPlainString());
+                    it.heldKind() == OutsidePrice.FINAL
+                            ? "tally money final " + price + " --confirm"
+                            : "tally money confirm " + price);
         }
     }
 

@@ -23,6 +23,7 @@ import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.types.Topic;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.PlainWriter;
+import org.tallystick.terminal.desk.BasisAdvice;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.PastEvents;
 import org.tallystick.terminal.desk.PublicDesk;
@@ -124,6 +125,10 @@ public final class BookCommand extends DeskCommand {
         instrument = directory().instrument(symbol);
         participantId = directory().self().id();
         desk().read(feed, err());
+        BasisAdvice advice = BasisAdvice.of(feed.ledger().instrument(instrument.id()), feed.book(symbol));
+        if (advice != null && desk().hasFairClearing()) {
+            warn(advice.text());
+        }
         int kept = feed.book(symbol).lastTrades().size();
         if (mostTrades == null || mostTrades <= KEPT_TRADES) {
             return;

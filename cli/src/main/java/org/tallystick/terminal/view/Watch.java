@@ -256,7 +256,7 @@ final class Watch {
                         it.cause().name(),
                         () -> notice.line(account.label(), instrument),
                         json -> json.put(
-                                it.isDeleveraging() ? "deleveraging" : "closeOut",
+                                it.isDeleveraging() ? "deleveraging" : it.isExpiry() ? "expiry" : "closeOut",
                                 notice.addTo(new JsonFields().put("account", account.name()), instrument)));
             }
         }

@@ -1,6 +1,5 @@
 package org.tallystick.terminal.web;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
@@ -10,12 +9,11 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ClearingKind;
 
-/** The operator of the demo's money: it defines the cleared instruments, funds accounts, and gives index and funding. */
+/** The operator of the demo's money: it defines the cleared instruments, funds accounts, and gives the index. */
 final class DemoMoney {
     static final int SPOT = 5;
     static final int PERPETUAL = 6;
-    static final String PERPETUAL_TICKER = "ETH-PERP";
-    static final Duration FUNDING_INTERVAL = Duration.ofMinutes(1);
+
     static final long TICK = 50;
     static final long CENTS = 100;
 
@@ -25,6 +23,14 @@ final class DemoMoney {
     private static final int ETH = 102;
     private static final long ETH_UNITS = 10_000;
     private static final int MARK_INTERVAL_MS = 2_000;
+    private static final int FUNDING_INTERVAL_MS = 60_000;
+
+    /** Far shorter than at a real venue, so that a visitor sees money move. */
+    private static final int FUNDING_PERIOD_MS = 600_000;
+
+    /** Below the maintenance margin, so that a liquidation can leave a refund. */
+    private static final int LIQUIDATION_FEE_PPM = 1_000;
+
     private static final List<ClearingTerms.Tier> TIERS = List.of(
             new ClearingTerms.Tier(0, 10_000, 5_000),
             new ClearingTerms.Tier(100_000 * CENTS, 20_000, 10_000),
@@ -32,7 +38,6 @@ final class DemoMoney {
 
     private final Consumer<ToLongFunction<ExchangeSession>> operator;
     private long indexMs;
-    private long fundingMs;
 
     DemoMoney(Consumer<ToLongFunction<ExchangeSession>> operator) {
         this.operator = operator;
@@ -45,10 +50,17 @@ final class DemoMoney {
         instrument(SPOT, "ETH-USD", "Ether for dollars", ClearingTerms.spot(ETH, USD, 500, 1_000));
         instrument(
                 PERPETUAL,
-                PERPETUAL_TICKER,
+                "ETH-PERP",
                 "Perpetual on Ether",
                 ClearingTerms.derivative(ClearingKind.PERPETUAL, USD, 200, 500, TIERS)
                         .withMarkInterval(MARK_INTERVAL_MS));
+        send(OperatorCommand.of("FundingTermsRequest")
+                .set("instrumentId", PERPETUAL)
+                .set("fundingPeriodMs", FUNDING_PERIOD_MS)
+                .set("fundingIntervalMs", FUNDING_INTERVAL_MS));
+        send(OperatorCommand.of("LiquidationFeeRequest")
+                .set("instrumentId", PERPETUAL)
+                .set("liquidationFeePpm", LIQUIDATION_FEE_PPM));
         send(OperatorCommand.of("InsuranceRequest")
                 .set("instrumentId", PERPETUAL)
                 .set("amount", 50_000 * CENTS));
@@ -100,15 +112,11 @@ final class DemoMoney {
         send(OperatorCommand.of("IndexRequest").set("instrumentId", PERPETUAL).set("price", price));
     }
 
-    /** Gives the index and starts funding, each when it is due. */
+    /** Gives the index when it is due. */
     void step(long nowMs, long index) {
         if (nowMs >= indexMs) {
             indexMs = nowMs + MARK_INTERVAL_MS;
             index(index);
-        }
-        if (nowMs >= fundingMs) {
-            fundingMs = (nowMs / FUNDING_INTERVAL.toMillis() + 1) * FUNDING_INTERVAL.toMillis();
-            send(OperatorCommand.of("FundingRequest").set("instrumentId", PERPETUAL));
         }
     }
 

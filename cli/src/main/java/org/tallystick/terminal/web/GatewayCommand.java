@@ -142,7 +142,7 @@ public final class GatewayCommand extends TallyCommand {
             paramLabel = "SYMBOL=TIME",
             split = ",",
             description =
-                    "The page counts down to this funding, such as BTC-PERP=8h. Give 'tally money feed' the same time.")
+                    "The page counts down to this funding, such as BTC-PERP=8h. Only for a perpetual that the exchange does not fund by itself.")
     private Map<String, Duration> fundingIntervals = new TreeMap<>();
 
     @Option(

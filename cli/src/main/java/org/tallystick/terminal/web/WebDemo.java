@@ -149,7 +149,6 @@ public final class WebDemo implements Callable<Integer> {
                     Gateway gateway = Gateway.launch(GatewayConfig.of(admin, DemoCrowd.OPERATOR, folder)
                             .port(port)
                             .demoUsers(users)
-                            .fundingIntervals(Map.of(DemoMoney.PERPETUAL_TICKER, DemoMoney.FUNDING_INTERVAL))
                             .seal(seal.folder())
                             .log(this::tell)
                             .build());

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,8 +22,11 @@ import org.tallystick.testing.Polling;
 final class PriceLinesTest {
     private static List<String> read(String text, Charset charset, boolean isPipe) {
         List<String> read = new ArrayList<>();
-        try (PriceLines lines =
-                new PriceLines(() -> new ByteArrayInputStream(text.getBytes(charset)), isPipe, NumberForm.UNKNOWN)) {
+        try (PriceLines lines = new PriceLines(
+                () -> new ByteArrayInputStream(text.getBytes(charset)),
+                isPipe,
+                NumberForm.UNKNOWN,
+                new TimeColumns(null, new PriceTimes(InstantSource.system(), List.of(ZoneOffset.UTC))))) {
             Polling.await(() -> {
                 for (PriceLine line = lines.poll(); line != null; line = lines.poll()) {
                     if (line.kind() != PriceLine.Kind.ROW) {

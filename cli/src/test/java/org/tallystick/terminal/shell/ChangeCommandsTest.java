@@ -81,7 +81,7 @@ final class ChangeCommandsTest {
     @Test
     void shouldMoveADerivativeWithItsTermsAndLimits() {
         type(
-                "instrument add GOLD --future --quote USD --margin 10/5 --taker-fee 0.1 --index 100 --protect --reference 100 --shard 0");
+                "instrument add GOLD --future --quote USD --margin 10/5 --taker-fee 0.1 --index 100 --basis 2 --liquidation-fee 1 --mark 101 --protect --shard 0");
         type("participant limit LONG order-quantity 5 --symbol GOLD");
         type("order buy 1 GOLD at 100 --as LONG");
         type("order sell 1 GOLD at 100 --as SHORT");
@@ -90,9 +90,10 @@ final class ChangeCommandsTest {
         typed("instrument amend GOLD --maker-fee 0.2").fails(ExitCodes.FAILED, "maker");
         typed("instrument delist GOLD").fails(ExitCodes.FAILED, "open positions");
         typed("instrument move GOLD --to 1").fails(ExitCodes.FAILED, "open positions");
+        typed("instrument move GOLD --to 1 --price 1").fails(ExitCodes.FAILED, "102.00", "price guard");
         JsonNode before = type("instrument show GOLD");
 
-        typed("instrument move GOLD --to 1 --price 100").says("moved GOLD to shard 1");
+        typed("instrument move GOLD --to 1 --price 101").says("moved GOLD to shard 1");
 
         JsonNode after = type("instrument show GOLD --shard 1");
         Stream.of(before, after)
@@ -103,6 +104,15 @@ final class ChangeCommandsTest {
         assertEquals(List.of("GOLD"), type("participant limits LONG --shard 1").findValuesAsText("symbol"));
         exchange.admin.moveInstrument("GOLD", 0, OperatorCommand.ABSENT);
         assertEquals(List.of(), exchange.admin.differences());
+    }
+
+    @Test
+    void shouldMoveAFundingScheduleAndAFeeAboveANarrowedRange() {
+        type(
+                "instrument add PERP --perpetual --quote USD --margin 10/5 --index 100 --funding-period 4h --funding-every 1h --liquidation-fee 3 --shard 0");
+        type("money terms PERP --house-range 2");
+        type("instrument move PERP --to 1");
+        typed("instrument show PERP --shard 1").says("period 4h, paid every 1h", "longs pay", "liquidation fee    2%");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.io.PipedOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -416,6 +417,107 @@ final class MoneyCommandsTest {
         }
         feed.join().says("1 price sent, 0 bad lines");
         assertEquals("99.5", seat.type("book ZINC --json").text("/index"));
+    }
+
+    @Test
+    void shouldFeedOnlyThePresentPriceUnlessItIsAReplay() throws IOException {
+        addPerpetual("LIME");
+        String old = "time,symbol,price\n" + Instant.now().minusSeconds(86_400) + ",LIME,92\n";
+        Path file = Files.writeString(files.resolve("prices.csv"), old);
+        seat.type("money feed " + file).fails(FAILED, "line 2: Skipped 1 price of LIME", "--replay");
+        assertNull(seat.type("instrument show LIME --json").text("/clearing/index"));
+        seat.type("money feed --max-age 2d " + file, "book LIME --once").says("index 92.0");
+        Files.writeString(
+                file, old + Instant.now() + ",LIME,101\n" + Instant.now().minusSeconds(5) + ",LIME,93\n");
+        seat.type("money feed " + file, "book LIME --once").says("1 price sent, 2 skipped as old", "index 101.0");
+        seat.type("money feed --replay " + file, "book LIME --once").says("3 prices sent", "index 93.0");
+    }
+
+    @Test
+    void shouldTakeSettlementTermsAsTheyAreTyped() {
+        String add = "instrument add OAT --perpetual --quote EUR --margin 10/5 --index 100 --mark 101 --protect ";
+        assertRefused(add + "--house-range 2 --liquidation-fee 2.5", "BAD_VALUE", "2");
+        assertRefused(add + "--funding-period 0", "BAD_VALUE", "1s");
+        seat.type(add + "--funding-every 8").fails(USAGE, "its unit");
+        seat.type(add + "--basis 1").fails(USAGE, "needs --future");
+        seat.type(add + "--liquidation-fee 0,25% --funding-every 1h30min")
+                .says("0.25%", "period 8h, paid every 90m", "longs pay about 0");
+        seat.type("money liquidation-fee OAT 6").fails(FAILED, "6% is outside 0% to 5%");
+        seat.type("money liquidation-fee OAT 75bp", "money funding-terms OAT --period 0.5H --every off")
+                .says("0.75%", "period 30m, paid only on command");
+        seat.type("money basis OAT 1").fails(FAILED, "only a future");
+        assertRefused("money funding OAT --rate 1", "PRICE_JUMP", "0.05");
+        seat.type("money funding OAT --rate -1").fails(FAILED, "-0.05", "in parts");
+    }
+
+    @Test
+    void shouldSuggestTheBasisOfAFutureThatIsQuotedOutsideItsBand() {
+        assertEquals(
+                "98.00",
+                seat.type("instrument add HAY --future --quote EUR --margin 10/5 --index 100 --basis -2% --json")
+                        .text("/clearing/mark"));
+        seat.type("buy 1 HAY at 102.9 --as MAKER", "sell 1 HAY at 103.1 --as MAKER", "money basis HAY -3%")
+                .says("-3%");
+        for (String view : List.of("instrument show HAY", "book HAY --once")) {
+            Typed shown = seat.type(view);
+            assertTrue(shown.err().contains("tally money basis HAY 3\n"), shown::toString);
+        }
+        assertRefused("money basis HAY 12", "BAD_VALUE", "10");
+        seat.type("money basis HAY 12 --max 15", "money basis HAY +3").done();
+        assertEquals("", seat.type("instrument show HAY").err());
+    }
+
+    @Test
+    void shouldConfirmAFinalPriceAfterAnIndexHasClearedItAndReportTheExpiry() {
+        fund("FAY", "1000");
+        for (String end : List.of("money final FIG 80", "instrument delist FIG --price 80")) {
+            seat.type(
+                            "instrument add FIG --future --quote EUR --tick 1 --margin 10/5 --index 100 --protect",
+                            "sell 2 FIG at 100 --as MAKER",
+                            "buy 2 FIG at 100 --as FAY")
+                    .done();
+            seat.type(end).fails(FAILED, "90", "tally " + end + " --confirm");
+            seat.type("money withdraw EUR FAY 1").fails(FAILED, "0.00 EUR", "tally instrument list");
+            seat.type("money index FIG 100", end + " --confirm").done();
+        }
+        seat.type("instrument show FIG").fails(FAILED, "no instrument");
+        seat.type("watch --once --as FAY").says("long 2 FIG expired at 80");
+        Typed statement = seat.type("account statement --as FAY --json");
+        assertEquals("80 920.00", statement.text("/expiries/1/price") + " " + statement.text("/entries/2/balance"));
+    }
+
+    @Test
+    void shouldShowADebtAndRejectTheBustOfItsTrade() {
+        fund("DAN", "200");
+        addPerpetual("JAM");
+        addPerpetual("HAM");
+        seat.type("sell 10 JAM at 100 --as MAKER", "buy 10 HAM at 100 --as MAKER", "sell 10 HAM at 100 --as DAN")
+                .done();
+        String trade = seat.type("buy 10 JAM at 100 --as DAN --json").text("/orders/0/fills/0/tradeId");
+        seat.type("money mark JAM 70", "account balances --as DAN").says("debt", "150.00");
+        seat.type("instrument bust JAM " + trade).fails(FAILED, "unpaid");
+        seat.type("money mark HAM 70", "account statement --as DAN --kind debt")
+                .says("-150.00", "loss left unpaid, owes 150.00 EUR", "debt repaid");
+        assertEquals("0.00", seat.type("account balances --as DAN --json").text("/balances/0/debt"));
+    }
+
+    @Test
+    void shouldCloseBelowTheMinimumInAnAuction() {
+        fund("IDA", "1000");
+        addPerpetual("NUT");
+        seat.type(
+                        "sell 3 NUT at 100 --as MAKER",
+                        "buy 3 NUT at 100 --as IDA",
+                        "close NUT stop 90.5 --as IDA",
+                        "instrument amend NUT --min-qty 5 --tick 1",
+                        "instrument phase NUT pre-open",
+                        "close 1 NUT at 99 --as IDA",
+                        "close 2 NUT --as IDA",
+                        "buy 5 NUT at 100 --as MAKER",
+                        "instrument phase NUT continuous --uncross",
+                        "watch --once --as IDA")
+                .says("stop 90.0 reduce-only: rounded to the new tick");
+        seat.type("close NUT --as IDA").fails(FAILED, "no position");
     }
 
     @Test

@@ -143,16 +143,27 @@ final class OlderExchangeTest {
                     "close GAS stop 90 on-mark --as CY")) {
                 seat.type(line).fails(1, "needs version 4");
             }
+            seat.type("instrument add OIL --funding-every 1h" + terms).fails(1, "needs version 5");
             seat.type("instrument show OIL").fails(1, "no instrument");
             seat.type("money mark GAS 94", "watch --once --as CY")
                     .says(": long 10 GAS liquidated at 94 (charge 40.00 USD");
 
             String said = Typed.alone("cluster upgrade --timeout 60 --dir " + dir)
-                    .says("version 5 of the rules from now on", "Open positions")
+                    .says("version 5 of the rules from now on", "Open positions", "money liquidation-fee")
                     .out();
             seat.type(said.replaceFirst("(?s).*tally (watch [^\n]*).*", "$1") + " --json")
                     .says("DELEVERAGING");
             seat.type("instrument list --json").says("\"unprotected\":false");
+            assertTrue(seat.type("instrument list").err().contains("terms of version 4: GAS"));
+            seat.type("instrument show GAS")
+                    .says("money liquidation-fee GAS default", "money funding-terms GAS --every 8h");
+            assertEquals(
+                    "",
+                    seat.type(
+                                    "money liquidation-fee GAS default",
+                                    "money funding-terms GAS --every 8h",
+                                    "instrument list")
+                            .err());
         }
     }
 

@@ -68,7 +68,7 @@ import org.tallystick.testing.Seeded;
 import org.tallystick.testing.TestJvm;
 import org.tallystick.testing.WebClient;
 
-/** Ticks and fees change while two traders send orders and the leader is killed. Nodes, feed, gateway and export are processes that run throughout. */
+/** Ticks and fees change, and funding is due, while two traders send orders and the leader is killed. Nodes, feed, gateway and export are processes that run throughout. */
 @Tag("process")
 final class AmendmentsUnderLoadTest {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -83,6 +83,7 @@ final class AmendmentsUnderLoadTest {
     private final AtomicBoolean isOver = new AtomicBoolean();
     private final MarketFeed stream = new MarketFeed();
     private final MarketFeed publicFeed = new MarketFeed();
+    private final ScheduledFundings fundings = new ScheduledFundings();
     private LocalCluster cluster;
     private RemoteExchange exchange;
     private WebClient gateway;
@@ -107,6 +108,7 @@ final class AmendmentsUnderLoadTest {
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void shouldKeepBooksHoldsAndLedgerRight() throws Exception {
         start();
+        schedulePerpetual();
         int[] ids = SYMBOLS.stream()
                 .mapToInt(symbol -> stream.book(symbol).instrumentId())
                 .toArray();
@@ -119,12 +121,24 @@ final class AmendmentsUnderLoadTest {
             }));
         }
         try (BlockingClient<IOException> operator = client("OPERATOR", () -> stream.poll() + publicFeed.poll())) {
+            operator.await("two fundings", () -> fundings.count() >= 2);
             amend(operator, ids);
             isOver.set(true);
             for (Future<?> load : loads) {
                 operator.await("the last orders", load::isDone);
                 load.get();
             }
+            long seq = operator.request(operator.session()::hash)
+                    .first(HashReportDecoder::new)
+                    .eventSeq();
+            operator.await("the new leader's events", () -> stream.seq() >= seq);
+            int paid = fundings.count();
+            operator.await("another funding", () -> fundings.count() > paid);
+            fundings.assertEachPaidOnce(100);
+            OperatorCommand off = OperatorCommand.of("FundingTermsRequest")
+                    .set("instrumentId", stream.book("PERP").instrumentId())
+                    .set("fundingIntervalMs", 0);
+            operator.request(() -> operator.session().command(off));
             HashReportDecoder end = operator.request(operator.session()::hash).first(HashReportDecoder::new);
             operator.await("the last events", () -> stream.seq() >= end.eventSeq());
             assertEquals(end.marketHash(), stream.market().marketHash());
@@ -138,6 +152,14 @@ final class AmendmentsUnderLoadTest {
         assertTrue(
                 tally("log verify --dir @/node-0 --dir @/node-1 --dir @/node-2").contains("verdict: clean"));
         assertHistoryOutlivesADelisting(ids[1]);
+    }
+
+    /** A premium of 1.00 an hour on 3,600 lots is 1.00 a second.  */
+    private void schedulePerpetual() {
+        tally("instrument add PERP --perpetual --quote USD --margin 10/5 --mark 101 --index 100 --cluster @");
+        tally("order buy 3600 PERP at 101 --as ALICE --cluster @");
+        tally("order sell 3600 PERP at 101 --as BOB --cluster @");
+        tally("money funding-terms PERP --period 1h --every 1s --cluster @");
     }
 
     /** The leader dies with an amendment in flight. */
@@ -331,7 +353,7 @@ final class AmendmentsUnderLoadTest {
                     .participant("ALICE", "main")
                     .participant("BOB", "main");
             market.treasury().mark("FUT", new BigDecimal("100.03"));
-            stream.connect(exchange.eventStreamConfig());
+            stream.tap(fundings).connect(exchange.eventStreamConfig());
             assertTrue(stream.pollUntil(() -> stream.names().account(2).text() != null, PATIENCE));
             for (String name : List.of("ALICE", "BOB")) {
                 for (String asset : List.of("USD", "OZ")) {

@@ -146,7 +146,7 @@ class WebDemoTest {
                 "/positions?participant=CROWD",
                 answer -> answer.ok().findValues("accountID").stream().anyMatch(id -> id.asInt() == DemoCrowd.BEAR));
         JsonNode perpetual = bob.get("/assets/ETH-PERP").ok();
-        assertTrue(perpetual.has("index") && perpetual.has("funding"), perpetual.toString());
+        assertTrue(perpetual.has("index") && perpetual.has("nextFundingTime"), perpetual.toString());
         BigDecimal jump = new BigDecimal(perpetual.get("mark").asText()).add(new BigDecimal(60));
         operator.post("/assets/ETH-PERP/admin/mark", "{'price':" + jump + "}").ok();
         assertTrue(operator.get("/margin/events?participant=CROWD")

@@ -15,8 +15,10 @@ import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.entry.ListedClearingDecoder;
 import org.tallystick.codecs.entry.ListedLimitDecoder;
 import org.tallystick.codecs.entry.ListedPositionDecoder;
@@ -26,6 +28,7 @@ import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.schema.Reasons;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
@@ -168,6 +171,14 @@ public final class InstrumentMove {
                     RejectReason.STALE_PRICE.name(),
                     "The price of " + symbol + " is stale, and would count as new on another shard.");
         }
+        if (!settlementTerms(clearing).equals(SettlementTerms.NONE) && !isFair(target)) {
+            throw new ShardException(
+                    RejectReason.UNSUPPORTED_RULES.name(),
+                    "The settlement terms of " + symbol + " need version 5 of the rules on shard " + target + ".");
+        }
+        if (isFair(source)) {
+            checkGuard(shards.get(source).instruments().get(symbol), clearing, price);
+        }
         for (int assetId : new int[] {terms.quoteAssetId(), terms.baseAssetId()}) {
             Asset asset = shards.get(source).assets().get(assetId);
             if (asset != null && !asset.equals(shards.get(target).assets().get(assetId))) {
@@ -196,6 +207,59 @@ public final class InstrumentMove {
         }
     }
 
+    private boolean isFair(int shard) {
+        return shards.get(shard).rules().has(Rules.Feature.FAIR_CLEARING);
+    }
+
+    /** A held final price would leave the original stale, and so block the next attempt. */
+    private void checkGuard(Tradable original, ListedClearingDecoder listed, long price) {
+        if (price <= 0 || listed.anchorPrice() <= 0 || listed.maxJump() <= 0) {
+            return;
+        }
+        long tick = original.tickSize();
+        long most = tick * Math.max(1, Contract.share(listed.anchorPrice() / tick, listed.maxJump()));
+        if (Math.abs(price - listed.anchorPrice()) > most) {
+            throw new ShardException(
+                    RejectReason.PRICE_JUMP.name(),
+                    "The final price " + original.priceText(price) + " is further from the last accepted price, "
+                            + original.priceText(listed.anchorPrice()) + ", than the price guard allows: "
+                            + original.priceText(most) + ". If it is right, widen the guard for the move.");
+        }
+    }
+
+    private static SettlementTerms settlementTerms(ListedClearingDecoder listed) {
+        return new SettlementTerms(
+                listed.liquidationFeePpm(), listed.fundingPeriodMs(), listed.fundingIntervalMs(), listed.basisPpm());
+    }
+
+    private void copySettlementTerms(ListedClearingDecoder listed, boolean isPerpetual) {
+        SettlementTerms terms = settlementTerms(listed);
+        if (terms.liquidationFeePpm() == ClearingTerms.ABSENT) {
+            notes.add("It was liquidated as under version 4 of the rules, and now has the default liquidation fee.");
+        } else if (terms.liquidationFeePpm() != SettlementTerms.DEFAULT_FEE_PPM) {
+            OperatorCommand fee = copy("LiquidationFeeRequest", listed);
+            RequestOutcome outcome = channels.apply(target).request(session -> session.command(fee));
+            if (outcome.reason() == RejectReason.BAD_VALUE) {
+                send(target, fee.set("liquidationFeePpm", outcome.badFieldBound()));
+                notes.add("Its liquidation fee was lowered to its liquidation range, which already capped it.");
+            } else {
+                check(target, "LiquidationFeeRequest", outcome);
+            }
+        }
+        if (terms.fundingPeriodMs() != ClearingTerms.ABSENT) {
+            send(target, copy("FundingTermsRequest", listed));
+        } else if (isPerpetual) {
+            notes.add("It paid funding as under version 4 of the rules, and now has the default funding period.");
+        }
+        if (terms.basisPpm() != ClearingTerms.ABSENT) {
+            send(
+                    target,
+                    command("BasisRequest")
+                            .set("basisPpm", terms.basisPpm())
+                            .set("maxBasisPpm", SettlementTerms.MAX_BASIS_PPM));
+        }
+    }
+
     private void copyProtection(ListedProtectionDecoder listed) {
         send(target, copy("ProtectionRequest", listed));
         sendPrice("ReferencePriceRequest", listed.referencePrice());
@@ -219,6 +283,9 @@ public final class InstrumentMove {
                 "MarginTermsRequest",
                 channels.apply(target)
                         .request(session -> session.marginTerms(id, MarginTerms.of(terms, listed.maxPriceAgeMs()))));
+        if (isFair(target)) {
+            copySettlementTerms(listed, terms.kind() == ClearingKind.PERPETUAL);
+        }
         sendPrice("MarkRequest", finalPrice == OperatorCommand.ABSENT ? listed.markPrice() : finalPrice);
         sendPrice("IndexRequest", listed.indexPrice());
         send(target, copy("PriceGuardRequest", listed));
