@@ -65,6 +65,9 @@ final class FeedCommand extends DeskCommand {
     /** After a slower answer from the exchange, the input is read again before a price is sent. */
     private static final Duration PROMPT_ANSWER = Duration.ofMillis(500);
 
+    /** A price with a time that is lost for longer is not resent, but judged again. */
+    private static final Duration MAX_DELAY = Duration.ofSeconds(1);
+
     /** After these, no later line can succeed. */
     private static final List<RejectReason> FINAL_REFUSALS =
             List.of(RejectReason.NOT_AUTHORIZED, RejectReason.MISSING_ROLE, RejectReason.KEY_REVOKED);
@@ -221,7 +224,7 @@ final class FeedCommand extends DeskCommand {
         }
     }
 
-    /** The question comes first, so that an outage is spent waiting for its answer, and not with a price in flight. */
+    /** The age is judged after the exchange has answered, because that may take a whole outage. */
     private boolean sendLatest(boolean isInputOver) {
         LatestPrices.Waiting price = latest.next(isInputOver);
         if (price == null) {
@@ -360,15 +363,19 @@ final class FeedCommand extends DeskCommand {
         BigDecimal tick = BigDecimal.valueOf(instrument.tickSize(), instrument.priceDecimals());
         BigDecimal onTick =
                 rounds ? price.divide(tick, 0, RoundingMode.HALF_EVEN).multiply(tick) : price;
-        if (isSet(MARK)) {
-            request("MarkRequest", instrument, onTick, "The mark is unchanged.");
-        }
-        if (isSet(INDEX) && (!isSet(MARK) || desk().hasSolvency() || isPerpetual(instrument))) {
-            request(
-                    "IndexRequest",
-                    instrument,
-                    onTick,
-                    isSet(MARK) ? "Only the mark was set." : "The index is unchanged.");
+        boolean setsIndex = isSet(INDEX) && (!isSet(MARK) || desk().hasSolvency() || isPerpetual(instrument));
+        Duration delay = line.time() == null ? null : MAX_DELAY;
+        if (isSet(MARK)
+                        && !request("MarkRequest", instrument, onTick)
+                                .sendWithin(delay, desk(), "The mark is unchanged.")
+                || setsIndex
+                        && !request("IndexRequest", instrument, onTick)
+                                .sendWithin(
+                                        delay,
+                                        desk(),
+                                        isSet(MARK) ? "Only the mark was set." : "The index is unchanged.")) {
+            latest.offer(instrument.symbol(), line);
+            return;
         }
         if (isPerpetual(instrument)) {
             perpetuals.add(instrument);
@@ -403,10 +410,8 @@ final class FeedCommand extends DeskCommand {
         return directory().cleared(instrument.id()).terms().kind() == ClearingKind.PERPETUAL;
     }
 
-    private void request(String message, Tradable instrument, BigDecimal price, String lead) {
-        new OperatorRequest(message, instrument)
-                .set("price", price.toPlainString())
-                .send(desk(), lead);
+    private static OperatorRequest request(String message, Tradable instrument, BigDecimal price) {
+        return new OperatorRequest(message, instrument).set("price", price.toPlainString());
     }
 
     private void fund(Tradable perpetual) {

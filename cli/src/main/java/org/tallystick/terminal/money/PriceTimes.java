@@ -58,8 +58,8 @@ final class PriceTimes {
     private static final double LAST_SECOND = 1e11;
     private static final Duration DAY = Duration.ofDays(1);
 
-/** A time without a date that is further out of order belongs to another day. */
-private static final Duration DISORDER = Duration.ofHours(1);
+    /** A time without a date that is further out of order belongs to another day. */
+    private static final Duration DISORDER = Duration.ofHours(1);
 
     private final InstantSource clock;
     private final List<ZoneId> zones;
@@ -164,13 +164,14 @@ private static final Duration DISORDER = Duration.ofHours(1);
             String date = parts.group("date") + " " + Objects.toString(parts.group("year"), "");
             return nearest(days(date.strip()).stream().map(time::atDate).toList(), zone);
         }
-        
+
         LocalDateTime earliest = lastTimeOfDay.minus(DISORDER);
         lastTimeOfDay = earliest.with(time).plusDays(time.isBefore(earliest.toLocalTime()) ? 1 : 0);
         LocalDateTime today = time.atDate(LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC));
-        Instant near = nearest(List.of(today.minus(DAY), today, today.plus(DAY)), zone).instant();
-boolean isYesterday = near.isAfter(clock.instant().plus(DISORDER));
-return new PriceTime(isYesterday ? near.minus(DAY) : near, lastTimeOfDay.toInstant(ZoneOffset.UTC), true);
+        Instant near =
+                nearest(List.of(today.minus(DAY), today, today.plus(DAY)), zone).instant();
+        boolean isYesterday = near.isAfter(clock.instant().plus(DISORDER));
+        return new PriceTime(isYesterday ? near.minus(DAY) : near, lastTimeOfDay.toInstant(ZoneOffset.UTC), true);
     }
 
     private static ZoneId zone(String text) {

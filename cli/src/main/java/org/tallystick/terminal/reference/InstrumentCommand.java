@@ -182,7 +182,7 @@ public final class InstrumentCommand extends CommandGroup {
                     phase,
                     ExchangeCommands.ABSENT);
             checkControls(planned.apply(0));
-            ClearingTerms terms = clearing.isCleared() ? clearing.terms(directory(), planned.apply(0)) : null;
+            ClearingTerms terms = clearing.isCleared() ? clearing.terms(directory(), planned.apply(1)) : null;
             Definition wanted = Definition.instrument(symbol, shards() == null ? 0 : place.id());
             ShardRules.Defined added = directory()
                     .add(

@@ -1,11 +1,13 @@
 package org.tallystick.terminal.reference;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.ClearedInstrument;
@@ -44,6 +46,8 @@ public final class OperatorRequest {
     private Asset asset;
     private String ownerName;
     private boolean isRepeated;
+    private Duration maxDelay;
+    private boolean isGivenUp;
 
     OperatorRequest(CommandDefinition definition) {
         command = new OperatorCommand(definition);
@@ -121,7 +125,9 @@ public final class OperatorRequest {
             facts.with("command." + parameter.wire().name(), understood(parameter));
         }
         long firstSeq = desk.eventSeq() + 1;
-        RequestOutcome answer = desk.request(() -> desk.session().command(command), () -> findOut(firstSeq));
+        long beganNs = System.nanoTime();
+        RequestOutcome answer = desk.request(() -> write(desk.session(), beganNs), () -> findOut(firstSeq));
+        isGivenUp |= answer.status() == RequestOutcome.Status.GIVEN_UP;
         isRepeated =
                 answer.status() == RequestOutcome.Status.REPEATED || answer.reason() == RejectReason.DUPLICATE_REQUEST;
         if (answer.reason() == RejectReason.REQUEST_KEY_REUSED) {
@@ -135,6 +141,28 @@ public final class OperatorRequest {
         if (!isRepeated) {
             checkWithBound(instrument == null ? facts : facts.of(instrument), answer, lead);
         }
+    }
+
+    /** As {@link #send}, but false if an outage delayed it by more than this, so that it was given up. Null allows any delay. */
+    public boolean sendWithin(Duration delay, TerminalSession desk, String lead) {
+        maxDelay = delay;
+        send(desk, lead);
+        return !isGivenUp;
+    }
+
+    private long write(ExchangeSession session, long beganNs) {
+        if (maxDelay == null) {
+            return session.command(command);
+        }
+        Duration left = maxDelay.minusNanos(System.nanoTime() - beganNs);
+        isGivenUp = left.isNegative();
+        if (isGivenUp) {
+            // A request must send something, and this changes nothing.
+            return session.listing().requestPage();
+        }
+        long clientSeq = session.command(command);
+        session.giveUpAfter(clientSeq, left);
+        return clientSeq;
     }
 
     static boolean takesFinalPrice(CommandDefinition definition) {

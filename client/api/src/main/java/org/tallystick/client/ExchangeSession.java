@@ -1,10 +1,12 @@
 package org.tallystick.client;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
 import org.agrona.BitUtil;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
@@ -171,6 +173,17 @@ public final class ExchangeSession extends ExchangeCommands {
             throw new IllegalArgumentException("a note has " + MessageLimits.MAX_NOTE_LENGTH + " bytes at most");
         }
         return Arrays.copyOf(text, BitUtil.align(text.length, SessionNoteEncoder.PartsEncoder.partLength()));
+    }
+
+    /**
+     * Applies the rule of {@link SessionConfig#maxAge} to one message of any kind, until the next call.
+     *
+     * @param clientSeq of a message that was just sent
+     * @param age       from which it is given up rather than sent again
+     */
+    @InternalApi
+    public void giveUpAfter(long clientSeq, Duration age) {
+        dialog.resending().giveUpAfter(clientSeq, age.toNanos());
     }
 
     /** Ends the attachment; the session, its orders and its numbers stay. */

@@ -49,6 +49,8 @@ final class Resending {
     private long next;
     private long end;
     private long offeredBelow;
+    private long perishableSeq;
+    private long perishableAgeNs;
 
     Resending(
             Outbound connection,
@@ -63,6 +65,12 @@ final class Resending {
         this.listener = listener;
         this.maxAgeNs = maxAgeNs;
         this.onGivenUp = onGivenUp;
+    }
+
+    /** Gives one message of any kind a maximum age, in place of the last such message. */
+    void giveUpAfter(long seq, long ageNs) {
+        perishableSeq = seq;
+        perishableAgeNs = ageNs;
     }
 
     boolean isPending() {
@@ -156,6 +164,7 @@ final class Resending {
 
     private boolean isToBeGivenUp(long seq) {
         return unacknowledged.isUnsupported(seq)
+                || seq == perishableSeq && connection.nowNs() - unacknowledged.sentNs(seq) > perishableAgeNs
                 || unacknowledged.orders(seq).count() > 0 && connection.nowNs() - unacknowledged.sentNs(seq) > maxAgeNs;
     }
 

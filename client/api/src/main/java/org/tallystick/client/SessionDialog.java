@@ -104,6 +104,10 @@ final class SessionDialog {
         this.deadlineNs = connection.nowNs() + retryAfterNs;
     }
 
+    Resending resending() {
+        return resending;
+    }
+
     Outbound connection() {
         return connection;
     }
