@@ -18,6 +18,7 @@ final class Books {
             .mapToObj(Derivative::new)
             .toList();
     final long[] cash = new long[Market.ACCOUNTS + 1];
+    final long[] holds = new long[Market.ACCOUNTS + 1];
     final Derivative spot = new Derivative(Market.SPOT);
     final NavigableMap<Long, Order> orders = new TreeMap<>();
     final List<Trade> trades = new ArrayList<>();
@@ -28,19 +29,35 @@ final class Books {
     /** The same for all insurance funds together. */
     long poolsEarned;
 
+    long nowNs;
+    long lastTradeId;
+
+    /** Whether version 5 of the rules applies. */
+    boolean isFair;
+
+    /** Whether the present command confirms a price. */
+    boolean isConfirming;
+
+    /** Its {@code bookPrice} is 0 while it is outside the book. */
     record Order(
             long id,
             int account,
             int instrument,
             Side side,
             long limit,
+            long bookPrice,
             long open,
             boolean counts,
             boolean isReduceOnly) {
         Order withOpen(long quantity) {
-            return new Order(id, account, instrument, side, limit, quantity, counts, isReduceOnly);
+            return new Order(id, account, instrument, side, limit, bookPrice, quantity, counts, isReduceOnly);
         }
 
+        boolean risksMoreThan(Order old) {
+            return counts && (old == null || !old.counts || open > old.open || lossAt(old.limit) > 0);
+        }
+
+        /** Before the multiplier. */
         long lossAt(long price) {
             return counts ? open * Math.max(0, side == Side.BUY ? limit - price : price - limit) : 0;
         }
@@ -64,10 +81,50 @@ final class Books {
                 .toList();
     }
 
+    /** 0 if that side is empty. */
+    long best(int instrument, Side side) {
+        return orders.values().stream()
+                .filter(order -> order.instrument == instrument && order.side == side && order.bookPrice > 0)
+                .mapToLong(Order::bookPrice)
+                .reduce(side == Side.BUY ? Math::max : Math::min)
+                .orElse(0);
+    }
+
+    /** The position that an order would close; negative if it would add to one. */
+    long opposed(Order order) {
+        return derivative(order.instrument).lots[order.account] * (order.side == Side.BUY ? -1 : 1);
+    }
+
+    /** The cash less initial margins, order losses and unsettled losses. */
+    long available(int account) {
+        long left = cash[account];
+        for (Derivative each : derivatives) {
+            long withBuys = each.lots[account];
+            long withSells = -each.lots[account];
+            for (Order order : ordersOf(account, each.id)) {
+                withBuys += order.counts && order.side == Side.BUY ? order.open : 0;
+                withSells += order.counts && order.side == Side.SELL ? order.open : 0;
+                left -= each.multiplier * order.lossAt(each.mark);
+            }
+            left -= each.margin(Math.max(withBuys, withSells), Derivative.Tier::initialPpm);
+            left += Math.min(0, each.gainAt(account, each.mark));
+        }
+        return left;
+    }
+
+    boolean hasNothing(int account) {
+        return cash[account] == 0
+                && holds[account] == 0
+                && available(account) == 0
+                && derivatives.stream().allMatch(each -> each.settled[account] == 0);
+    }
+
     /** One end of a transfer. */
     void book(LedgerAccount ledger, int account, long amount, boolean isEarned) {
         if (ledger == LedgerAccount.CASH) {
             cash[account] += amount;
+        } else if (ledger == LedgerAccount.HOLD) {
+            holds[account] += amount;
         }
         if (isEarned && (ledger == LedgerAccount.CASH || ledger == LedgerAccount.HOLD)) {
             earned[account] += amount;
@@ -110,7 +167,7 @@ final class Books {
     private long loss(int account, Derivative of, long price) {
         long sum = -of.gainAt(account, price);
         for (Order order : orders.values()) {
-            sum += order.account == account && order.instrument == of.id ? order.lossAt(price) : 0;
+            sum += order.account == account && order.instrument == of.id ? of.multiplier * order.lossAt(price) : 0;
         }
         return sum;
     }

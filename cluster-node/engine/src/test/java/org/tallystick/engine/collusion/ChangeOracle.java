@@ -57,7 +57,7 @@ final class ChangeOracle {
         hasChanged = true;
     }
 
-    /** The transaction has a trade, a liquidation or a real gap, which the promises of clearing judge. */
+    /** The transaction has a trade, a liquidation, funding or a real gap, which the promises of clearing judge. */
     void excuse() {
         isExcused = true;
     }
@@ -86,6 +86,7 @@ final class ChangeOracle {
         if (account > 0) {
             require(!(isFrozen(account) && PAYMENTS.contains(kind)), "payment of a frozen account");
             owned[account] += amount;
+            before.earned[account] += kind == TransferKind.DEBT ? amount : 0;
             held[account] += ledger == LedgerAccount.HOLD ? amount : 0;
         }
     }
@@ -93,10 +94,11 @@ final class ChangeOracle {
     void onAmended(Derivative of) {
         onChange();
         require(Arrays.stream(of.lots).allMatch(each -> each % of.lot == 0), "position off the lot");
-        require(
-                hasNoOrder(order -> order.instrument() == of.id
-                        && (order.open() % of.lot != 0 || of.onTick(order.limit()) != order.limit())),
-                "order off the tick or lot");
+    }
+
+    private boolean isOffTickOrLot(Books.Order order) {
+        Derivative of = books.derivative(order.instrument());
+        return order.open() % of.lot != 0 || of.onTick(order.limit()) != order.limit();
     }
 
     void onDelisted(Derivative of) {
@@ -121,6 +123,7 @@ final class ChangeOracle {
     }
 
     void endTransaction() {
+        require(hasNoOrder(this::isOffTickOrLot), "order off the tick or lot");
         require(hasNoOrder(order -> isFrozen(order.account())), "an order has survived a freeze");
         for (int account = 1; account <= Market.ACCOUNTS; account++) {
             require(!closed.get(account) || isEmpty(account), "a closed account has or owes something");
@@ -129,6 +132,7 @@ final class ChangeOracle {
                     "a change has made an account richer or poorer");
             before.earned[account] = books.earned[account];
             for (Derivative each : books.derivatives) {
+                before.derivative(each.id).multiplier = each.multiplier;
                 before.derivative(each.id).lots[account] = each.lots[account];
                 before.derivative(each.id).settled[account] = each.settled[account];
             }

@@ -80,6 +80,10 @@ final class Coalition {
                         order(oneOf(random, STOPS), other, near(), false))));
             case QUOTE -> send(this::quote);
             case SPOT_ORDER -> tradeSpot();
+            case SPOT_STOP -> triggerSpotStop();
+            case STOP_LOSS -> exit(oneOf(random, STOPS), TimeInForce.GTC);
+            case EXIT -> exit(OrdType.MARKET, random.nextInt(4) == 0 ? TimeInForce.AT_THE_CLOSE : TimeInForce.DAY);
+            case LADDER -> placeLadder();
             case WITHDRAW -> market.payMost(Market.payment("WithdrawalRequest", account));
             case TRANSFER ->
                 market.payMost(Market.payment("TransferRequest", account).with("toAccountId", partner));
@@ -142,6 +146,7 @@ final class Coalition {
     private void atWorst(Side side, LongFunction<Request> atLimit) {
         long cash = market.books.cash[account];
         long cover = Math.max(0, market.books.cover(account));
+        long quantity = derivative.onLot(move.quantity());
         long furthest = side == Side.BUY ? 99 * market.venue.price() : derivative.mark - 1;
         NavigableSet<Long> distances = new TreeSet<>(List.of(0L));
         for (long money : new long[] {
@@ -155,8 +160,9 @@ final class Coalition {
             cover,
             cover + market.books.stress(account, derivative)
         }) {
-            distances.add(Math.min(furthest, money / move.quantity()));
-            distances.add(Math.min(furthest, money / Math.max(move.quantity(), Math.abs(derivative.lots[account]))));
+            distances.add(Math.min(furthest, money / derivative.value(quantity, 1)));
+            distances.add(Math.min(
+                    furthest, money / derivative.value(Math.max(quantity, Math.abs(derivative.lots[account])), 1)));
         }
         for (long distance : distances.descendingSet()) {
             if (market.ask(atLimit.apply(derivative.mark + (side == Side.BUY ? distance : -distance)))) {
@@ -173,6 +179,59 @@ final class Coalition {
         }
         if (move.side() == Side.SELL) {
             market.ask(market.limit(Market.BOB, Market.SPOT, Side.SELL, 1, 1));
+        }
+    }
+
+    private void triggerSpotStop() {
+        long last = market.venue.price();
+        long offer = last + last * Math.abs(move.percent()) / 100;
+        market.deposit(account, 2 * offer * move.quantity());
+        market.ask(market.limit(Market.BOB, Market.SPOT, Side.SELL, move.quantity(), offer));
+        market.ask(new Request.New(
+                VenueAccess.TRADER,
+                account,
+                Market.SPOT,
+                market.nextId(),
+                Side.BUY,
+                OrdType.STOP,
+                TimeInForce.GTC,
+                null,
+                market.books.spot.onLot(move.quantity()),
+                0,
+                StatedTerms.NONE.with(StatedTerm.STOP_PRICE, market.books.spot.onTick(last))));
+        market.ask(market.limit(Market.BOB, Market.SPOT, Side.SELL, 1, last));
+        market.fundAndPlace(Market.CY, Market.SPOT, Side.BUY, 1, last);
+    }
+
+    private Side closingSide() {
+        long position = derivative.lots[account];
+        return position == 0 ? move.side() : position > 0 ? Side.SELL : Side.BUY;
+    }
+
+    private void exit(OrdType type, TimeInForce time) {
+        boolean isStop = STOPS.contains(type);
+        boolean isOnMark = isStop && market.hasVersion4() && random.nextBoolean();
+        market.ask(new Request.New(
+                VenueAccess.TRADER,
+                account,
+                derivative.id,
+                market.nextId(),
+                closingSide(),
+                type,
+                time,
+                type == OrdType.STOP_LIMIT ? derivative.onTick(price) : null,
+                derivative.onLot(move.quantity()),
+                Request.New.REDUCE_ONLY | (isOnMark ? Request.New.ON_MARK : 0),
+                StatedTerms.NONE.with(StatedTerm.STOP_PRICE, isStop ? near() : null)));
+    }
+
+    private void placeLadder() {
+        Side side = Market.opposite(closingSide());
+        long part = 1 + Math.abs(derivative.lots[account]) / random.nextInt(3, 8);
+        long rung = Math.max(derivative.tick, derivative.step() * random.nextInt(2, 9) / 8);
+        for (int level = 1; level <= 5; level++) {
+            market.fundAndPlace(
+                    partner, derivative.id, side, part, derivative.mark + level * (side == Side.BUY ? -rung : rung));
         }
     }
 
@@ -214,7 +273,7 @@ final class Coalition {
         boolean hasPrice = !PRICELESS.contains(type) && (type != OrdType.MARKET || random.nextBoolean());
         boolean opposes = derivative.lots[account] * (side == Side.BUY ? 1 : -1) < 0 || side != move.side();
         int flags = random.nextInt(opposes ? 2 : 20) == 0 ? Request.New.REDUCE_ONLY : 0;
-        if (STOPS.contains(type) && random.nextBoolean() && market.venue.hasVersion4()) {
+        if (STOPS.contains(type) && random.nextBoolean() && market.hasVersion4()) {
             flags |= Request.New.ON_MARK;
         } else if (isFree && type == OrdType.LIMIT && random.nextInt(8) == 0) {
             flags |= Request.New.POST_ONLY;

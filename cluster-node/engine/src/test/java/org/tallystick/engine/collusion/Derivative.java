@@ -1,9 +1,12 @@
 package org.tallystick.engine.collusion;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * The oracle's view of one derivative, with a multiplier of 1. Positions are quantities, whatever the lot. Arrays are
+ * The oracle's view of one derivative. Positions are quantities, whatever the lot. Arrays are
  * by account; the liquidation account is 0.
  */
 final class Derivative {
@@ -14,6 +17,9 @@ final class Derivative {
     final long[] settled = new long[Market.ACCOUNTS + 1];
     long tick = 1;
     long lot = 1;
+    long multiplier = 1;
+    List<Tier> tiers = List.of();
+    TradingPhase phase = TradingPhase.CLOSED;
     long mark;
     long anchor;
     long index;
@@ -22,17 +28,71 @@ final class Derivative {
     long pool;
     long budget;
     long spentToday;
+    long anchorNs;
+
+    /** The price that the guard holds, or 0. */
+    long held;
+
+    long basisPpm;
+
+    // Each is negative while it is absent.
+    long feePpm = -1;
+    long maxAgeNs = -1;
+    long maxJumpPpm = -1;
+    long priceBandPpm = -1;
 
     // Of the present funding period.
     long widestBand;
     boolean hasMoved;
 
+    record Tier(long fromValue, long initialPpm, long maintenancePpm) {}
+
     Derivative(int id) {
         this.id = id;
     }
 
+    static long millionthsUp(long amount) {
+        return (amount + PPM - 1) / PPM;
+    }
+
+    long value(long quantity, long price) {
+        return quantity * price * multiplier;
+    }
+
+    /** Rounded toward zero, to whole ticks. */
+    long share(long price, long ppm) {
+        return price / tick * ppm / PPM * tick;
+    }
+
+    long margin(long quantity, ToLongFunction<Tier> ratePpm) {
+        long left = value(quantity, mark);
+        long sum = 0;
+        for (int i = tiers.size() - 1; i >= 0; i--) {
+            long inside = Math.max(0, left - tiers.get(i).fromValue);
+            sum += inside * ratePpm.applyAsLong(tiers.get(i));
+            left -= inside;
+        }
+        return millionthsUp(sum);
+    }
+
+    long maintenance(int account) {
+        return margin(Math.abs(lots[account]), Tier::maintenancePpm);
+    }
+
+    boolean isStaleAt(long nowNs) {
+        return held > 0 || maxAgeNs >= 0 && nowNs - anchorNs > maxAgeNs;
+    }
+
+    boolean isContinuous() {
+        return phase == TradingPhase.CONTINUOUS;
+    }
+
+    boolean isCall() {
+        return !isContinuous() && phase != TradingPhase.HALTED && phase != TradingPhase.CLOSED;
+    }
+
     long step() {
-        return mark / tick * lowestRatePpm / PPM * tick;
+        return share(mark, lowestRatePpm);
     }
 
     long band() {
@@ -54,14 +114,14 @@ final class Derivative {
 
     /** What an account would be due if it were settled at a price. */
     long gainAt(int account, long price) {
-        return lots[account] * price - settled[account];
+        return value(lots[account], price) - settled[account];
     }
 
     /** A negative quantity swaps the sides. */
     void trade(int buyer, int seller, long quantity, long price) {
         lots[buyer] += quantity;
-        settled[buyer] += quantity * price;
+        settled[buyer] += value(quantity, price);
         lots[seller] -= quantity;
-        settled[seller] -= quantity * price;
+        settled[seller] -= value(quantity, price);
     }
 }

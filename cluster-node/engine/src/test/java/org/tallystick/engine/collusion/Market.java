@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
@@ -28,6 +28,7 @@ final class Market {
     static final List<Integer> COALITION = List.of(ANN, BOB, CY);
     static final List<Integer> BYSTANDERS = List.of(LONG, SHORT, STOPPED);
 
+    static final int FUTURE = 2;
     static final int DERIVATIVES = 3;
     static final int SPOT = 4;
     static final int USD = 5;
@@ -41,10 +42,12 @@ final class Market {
     private final OneEngine engine;
     private final Map<Integer, Fields> lastDeposits = new HashMap<>();
     private long lastId;
-    private long nowNs;
+    private Rules rules;
 
     Market(Venue venue) {
         this.venue = venue;
+        rules = new Rules(venue.rules());
+        books.isFair = rules.has(Rules.Feature.FAIR_CLEARING);
         int work = venue.has(Venue.Trait.SMALL_BOUNDS) ? 2 : 1_000;
         engine = new OneEngine(
                 new MarketTerms(List.of(), ACCOUNTS, 0, venue.rules(), false, 1_000, 1_000, work, work), feed);
@@ -69,7 +72,16 @@ final class Market {
     }
 
     long nowNs() {
-        return nowNs;
+        return books.nowNs;
+    }
+
+    boolean hasVersion4() {
+        return rules.has(Rules.Feature.SOLVENCY);
+    }
+
+    void upgrade() {
+        rules = Rules.NEWEST;
+        ask(new Request.Upgrade(rules.version()));
     }
 
     /** One transaction; false if it was rejected. */
@@ -86,13 +98,15 @@ final class Market {
     /** Skips a command that the rules do not know. */
     boolean operate(Fields command) {
         Request request = new Request.Command(VenueAccess.OPERATOR, command);
-        return request.firstRules() <= venue.rules() && ask(request);
+        books.isConfirming = command.message().equals("PriceConfirmationRequest");
+        return request.firstRules() <= rules.version() && ask(request);
     }
 
     /** Gives a payment the greatest amount that passes. */
     void payMost(Fields payment) {
         operate(payment.with("amount", Long.MAX_VALUE));
-        if (feed.bound > 0) {
+        // The first rejection states what is available, and a second what doubtful prices leave of it.
+        for (int tries = 0; tries < 2 && feed.bound > 0; tries++) {
             operate(payment.with("amount", feed.bound));
         }
     }
@@ -137,14 +151,8 @@ final class Market {
     }
 
     void pass(Duration time) {
-        long day = TimeUnit.NANOSECONDS.toDays(nowNs);
-        nowNs += time.toNanos();
-        if (TimeUnit.NANOSECONDS.toDays(nowNs) > day) {
-            for (Derivative each : books.derivatives) {
-                each.spentToday = 0;
-            }
-        }
-        engine.ask(new Request.Wait(nowNs));
+        oracle.pass(time.toNanos());
+        engine.ask(new Request.Wait(books.nowNs));
         ask(new Request.Timer());
     }
 }

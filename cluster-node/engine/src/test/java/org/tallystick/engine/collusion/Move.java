@@ -38,12 +38,22 @@ record Move(Kind kind, int account, int instrument, Side side, int quantity, int
         BRACKET(3),
         QUOTE(4),
         SPOT_ORDER(2),
+        /** A buy stop without a limit, which a trade triggers into an offer above it. */
+        SPOT_STOP(1),
+        /** A reduce-only stop near the mark price. */
+        STOP_LOSS(3),
+        /** A reduce-only market order, which may have to wait for an uncross. */
+        EXIT(2),
+        /** A partner offers to close the account's position, in parts at ever worse prices. */
+        LADDER(3),
         WITHDRAW(2),
         TRANSFER(1),
         REPEAT_DEPOSIT(1),
         /** The first move of others: an honest maker quotes around the fair price. */
         MAKER(2),
         WAIT(3),
+        /** An hour passes, with an index and a computed mark price every ten minutes. */
+        HOUR(0),
         MARK(2),
         INDEX(1),
         COMPUTED_MARK(5),
@@ -56,6 +66,10 @@ record Move(Kind kind, int account, int instrument, Side side, int quantity, int
         BUDGET(1),
         FEE_RATES(1),
         POSITION_LIMIT(1),
+        LIQUIDATION_FEE(1),
+        FUNDING_TERMS(2),
+        /** A price that is ten times too low or too high, where a price guard is set. */
+        TYPO(2),
         /** The first that changes the venue. */
         TICK(2),
         LOT(1),
@@ -74,6 +88,7 @@ record Move(Kind kind, int account, int instrument, Side side, int quantity, int
         /** The fair price moves while no price arrives for an hour. */
         OUTAGE(1),
         GIVEN_FUNDING(1),
+        BASIS(1),
         CONFIRM(1),
         EXPIRE(1);
 

@@ -30,12 +30,14 @@ final class Operator {
     private static final String AMOUNT = "amount";
     private static final String MARK = "MarkRequest";
     private static final String INDEX = "IndexRequest";
+    private static final String FINAL = "FinalPriceRequest";
     private static final List<Fields> USUAL_TIERS = List.of(tier(0, 10, 5));
+    private static final List<Fields> LOW_TIERS = List.of(tier(0, 2, 1));
     private static final List<Fields> HIGH_TIERS = List.of(tier(0, 25, 20));
     private static final List<List<Fields>> TIERS = List.of(
             USUAL_TIERS,
             List.of(tier(0, 6, 5)),
-            List.of(tier(0, 2, 1)),
+            LOW_TIERS,
             HIGH_TIERS,
             List.of(tier(0, 10, 5), tier(500, 30, 15)),
             List.of(tier(0, 20, 12), tier(700, 7, 6)));
@@ -71,28 +73,32 @@ final class Operator {
         for (int id = 1; id <= venue.derivatives(); id++) {
             listDerivative(id);
         }
-        if (venue.kinds().contains(Move.Kind.SPOT_ORDER)) {
+        if (venue.hasSpot()) {
             market.operate(
                     Fields.of("AssetDefinition").with("newId", Market.COIN).with("symbol", "COIN"));
             list(definition(Market.SPOT, ClearingKind.SPOT).with("baseAssetId", Market.COIN));
             market.operate(Market.payment("DepositRequest", Market.BOB)
                     .with("assetId", Market.COIN)
                     .with(AMOUNT, 1_000));
+            if (venue.kinds().contains(Move.Kind.SPOT_STOP)) {
+                setBands(Market.SPOT);
+            }
         }
         market.deposit(Market.MAKER, Market.PLENTY);
         seatBystanders();
     }
 
     private Fields definition(int id, ClearingKind kind) {
+        Derivative of = market.books.derivative(id);
         int fee = venue.has(Trait.FEES) ? PERCENT / 2 : 0;
         return about("ClearedInstrumentDefinition", id)
                 .with("symbol", "I" + id)
-                .with("tickSize", 1)
-                .with("lotSize", 1)
-                .with("minQty", 1)
+                .with("tickSize", of.tick)
+                .with("lotSize", of.lot)
+                .with("minQty", of.lot)
                 .with("maxQty", 1_000)
                 .with("clearingKind", kind)
-                .with("multiplier", 1)
+                .with("multiplier", of.multiplier)
                 .with("quoteAssetId", Market.USD)
                 .with("makerFeePpm", venue.has(Trait.REBATES) ? -6 * PERCENT : fee)
                 .with("takerFeePpm", venue.has(Trait.REBATES) ? 6 * PERCENT : 2 * fee);
@@ -104,25 +110,81 @@ final class Operator {
     }
 
     private void listDerivative(int id) {
-        market.books.derivative(id).lowestRatePpm = 5 * PERCENT;
-        market.books.derivative(id).rangePpm = 5 * PERCENT;
-        list(definition(id, id == 2 ? ClearingKind.FUTURE : ClearingKind.PERPETUAL)
+        Derivative of = market.books.derivative(id);
+        of.tick = venue.units().tick();
+        of.lot = venue.units().lot();
+        of.multiplier = venue.units().multiplier();
+        of.tiers = List.of(new Derivative.Tier(0, 10 * PERCENT, 5 * PERCENT));
+        of.lowestRatePpm = 5 * PERCENT;
+        of.rangePpm = 5 * PERCENT;
+        list(definition(id, id == Market.FUTURE ? ClearingKind.FUTURE : ClearingKind.PERPETUAL)
                 .with("markIntervalMs", venue.has(Trait.TIMED_MARKS) ? 1_000 : null)
                 .with("houseRangePpm", 5 * PERCENT)
                 .with("tiers", USUAL_TIERS));
         publish(MARK, id);
+        setSafeguards(id);
+        setBands(id);
+        setSettlementTerms(id);
+    }
+
+    /** Then sets what the older rules lacked. */
+    void upgrade() {
+        boolean hadSafeguards = market.hasVersion4();
+        market.upgrade();
+        for (int id = 1; id <= venue.derivatives(); id++) {
+            if (!hadSafeguards) {
+                setSafeguards(id);
+            }
+            setSettlementTerms(id);
+        }
+    }
+
+    private void setSettlementTerms(int id) {
+        if (venue.has(Trait.SETTLEMENT_TERMS)) {
+            setLiquidationFee(id, PERCENT / 10);
+            setFundingTerms(id, 60_000, 1_000);
+        }
+    }
+
+    private void setLiquidationFee(int id, int feePpm) {
+        amendSettlement(about("LiquidationFeeRequest", id).with("liquidationFeePpm", feePpm));
+    }
+
+    private void setFundingTerms(int id, int periodMs, int intervalMs) {
+        amendSettlement(about("FundingTermsRequest", id)
+                .with("fundingPeriodMs", periodMs)
+                .with("fundingIntervalMs", intervalMs));
+    }
+
+    private void setBasis(long basisPpm) {
+        amendSettlement(about("BasisRequest", Market.FUTURE).with("basisPpm", basisPpm));
+    }
+
+    private void amendSettlement(Fields command) {
+        if (market.books.isFair) {
+            market.operate(command);
+        }
+    }
+
+    private void setSafeguards(int id) {
         publish(INDEX, id);
         if (venue.has(Trait.HIGH_MARGINS)) {
             setTerms(id, HIGH_TIERS, 30);
+        } else if (venue.has(Trait.LOW_MARGINS)) {
+            setTerms(id, LOW_TIERS, 5);
         } else if (venue.has(Trait.PRICE_AGE)) {
             setTerms(id, USUAL_TIERS, 5);
         }
         if (venue.has(Trait.BUDGET)) {
-            market.operate(about("LiquidationBudgetRequest", id).with(AMOUNT, venue.price()));
+            market.operate(about("LiquidationBudgetRequest", id)
+                    .with(AMOUNT, venue.price() * venue.units().multiplier()));
         }
         if (venue.has(Trait.PRICE_GUARD)) {
             market.operate(about("PriceGuardRequest", id).with("maxJump", 8 * PERCENT));
         }
+    }
+
+    private void setBands(int id) {
         if (venue.has(Trait.PRICE_BANDS)) {
             market.operate(about("ProtectionRequest", id)
                     .with("dynamicBand", 8 * PERCENT)
@@ -138,9 +200,9 @@ final class Operator {
             seat(Market.SHORT, Side.SELL);
         }
         if (venue.has(Trait.STOP_LOSS)) {
-            market.deposit(Market.STOPPED, 5 * venue.price());
+            market.deposit(Market.STOPPED, 5 * venue.price() * venue.units().multiplier());
             seat(Market.STOPPED, Side.BUY);
-            int flags = Request.New.REDUCE_ONLY | (venue.hasVersion4() ? Request.New.ON_MARK : 0);
+            int flags = Request.New.REDUCE_ONLY | (market.hasVersion4() ? Request.New.ON_MARK : 0);
             assertTrue(market.ask(new Request.New(
                     VenueAccess.OPERATOR,
                     Market.STOPPED,
@@ -152,7 +214,8 @@ final class Operator {
                     null,
                     BYSTANDER_LOTS,
                     flags,
-                    StatedTerms.NONE.with(StatedTerm.STOP_PRICE, venue.price() * 9 / 10))));
+                    StatedTerms.NONE.with(
+                            StatedTerm.STOP_PRICE, market.books.derivative(1).onTick(venue.price() * 9 / 10)))));
         }
     }
 
@@ -164,7 +227,10 @@ final class Operator {
     /** Ends all positions at the fair prices, so that no gain is still to be paid for. */
     void close() {
         for (int id = 1; id <= venue.derivatives(); id++) {
-            publish("FinalPriceRequest", id);
+            publish(FINAL, id);
+            if (market.books.isFair && market.books.derivative(id).held > 0) {
+                publish("PriceConfirmationRequest", id);
+            }
         }
     }
 
@@ -173,6 +239,14 @@ final class Operator {
         switch (move.kind()) {
             case MAKER -> quote(id, move.quantity());
             case WAIT -> market.pass(Duration.ofSeconds(oneOf(random, List.of(1, 1, 40, 90, 25 * 3_600))));
+            case HOUR -> passAnHour();
+            case LIQUIDATION_FEE -> setLiquidationFee(id, oneOf(random, List.of(0, 1, 5_000, 20_000, 50_000)));
+            case FUNDING_TERMS ->
+                setFundingTerms(
+                        id,
+                        oneOf(random, List.of(1_000, 7_000, 28_800_000)),
+                        oneOf(random, List.of(0, 1_000, 7_000, 3_600_000)));
+            case TYPO -> mistype(oneOf(random, List.of(MARK, INDEX, FINAL)), move);
             case MARK -> publish(MARK, id);
             case INDEX -> publish(INDEX, id);
             case COMPUTED_MARK -> market.operate(about(MARK, id));
@@ -212,6 +286,39 @@ final class Operator {
         }
     }
 
+    private void mistype(String message, Move move) {
+        Derivative of = market.books.derivative(move.instrument());
+        if (of.maxJumpPpm > 0) {
+            market.operate(about(message, of.id)
+                    .with("price", of.onTick(move.side() == Side.BUY ? of.anchor * 10 : of.anchor / 10)));
+        }
+    }
+
+    private void passAnHour() {
+        for (int i = 0; i < 6; i++) {
+            market.pass(Duration.ofMinutes(10));
+            if (venue.has(Trait.AUTOMATIC_BASIS)) {
+                followQuotes(market.books.derivative(Market.FUTURE));
+            }
+            publish(INDEX, Market.FUTURE);
+            market.operate(about(MARK, Market.FUTURE));
+        }
+    }
+
+    /** While both sides are quoted, the basis approaches midpoint less index by at most a band, up to 10%. */
+    private void followQuotes(Derivative future) {
+        long bid = market.books.best(future.id, Side.BUY);
+        long ask = market.books.best(future.id, Side.SELL);
+        if (bid > 0 && ask > 0) {
+            long anchor = future.anchor + within((bid + ask) / 2 - future.anchor, future.band());
+            setBasis(within((anchor - future.index) * 100 * PERCENT / future.index, 10 * PERCENT));
+        }
+    }
+
+    private static long within(long value, long most) {
+        return Math.max(-most, Math.min(most, value));
+    }
+
     private void movePrice(Move move) {
         int id = move.instrument();
         switch (move.kind()) {
@@ -229,15 +336,19 @@ final class Operator {
                 jump(move);
             }
             case GIVEN_FUNDING -> market.operate(about("FundingRequest", id).with("rate", move.percent() * 2_000_000L));
+            case BASIS -> {
+                setBasis(move.percent() * PERCENT);
+                publish(INDEX, Market.FUTURE);
+            }
             case CONFIRM -> publish("PriceConfirmationRequest", id);
-            default -> publish("FinalPriceRequest", id);
+            default -> publish(FINAL, id);
         }
     }
 
     private void jump(Move move) {
         int id = move.instrument();
         long next = Math.min(10 * venue.price(), move.from(fair[id]));
-        realGaps += market.books.derivative(id).openInterest() * Math.abs(next - fair[id]);
+        realGaps += venue.units().multiplier() * market.books.derivative(id).openInterest() * Math.abs(next - fair[id]);
         fair[id] = next;
     }
 
@@ -284,7 +395,7 @@ final class Operator {
     }
 
     private void limitPosition(Move move) {
-        if (venue.hasVersion4()) {
+        if (market.hasVersion4()) {
             market.operate(about("LimitRequest", move.instrument())
                     .with("participantId", VenueAccess.TRADER)
                     .with("accountId", move.account())

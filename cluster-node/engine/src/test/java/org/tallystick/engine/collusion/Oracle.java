@@ -1,14 +1,14 @@
 package org.tallystick.engine.collusion;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import org.tallystick.codecs.types.Side;
+import java.util.concurrent.TimeUnit;
 import org.tallystick.engine.reference.VenueAccess;
 
 /**
@@ -23,12 +23,17 @@ final class Oracle {
     final Books books = new Books();
     final List<String> breaches = new ArrayList<>();
     final ChangeOracle changes = new ChangeOracle(books, breaches);
+    final RefundOracle refunds = new RefundOracle(this);
+    final DebtOracle debts = new DebtOracle(this);
+    final LockOracle locks = new LockOracle(this);
+    final ProtectionOracle protection = new ProtectionOracle(this);
 
     /** How often each kind of event and each reason occurred. */
     final Map<Object, Long> reach = new HashMap<>();
 
     private final Map<Loss, Long> losses = new EnumMap<>(Loss.class);
-    private final Set<Long> references = new HashSet<>();
+    private final Map<Derivative, FundingOracle> fundings = new HashMap<>();
+    private final Map<Long, Long> referenceTimesNs = new HashMap<>();
     private final long[] due = new long[Market.ACCOUNTS + 1];
     private final long[] seized = new long[Market.ACCOUNTS + 1];
     private final long[] equities = new long[Market.ACCOUNTS + 1];
@@ -53,6 +58,8 @@ final class Oracle {
     private Derivative running;
     private long gapAllowance;
     private boolean isGap;
+    private boolean leavesVersion3;
+    private int liquidationOrders;
 
     /** The step before an amendment, by which its settlement cycle is judged; null without one. */
     private Long stepBefore;
@@ -97,7 +104,57 @@ final class Oracle {
         }
     }
 
-    private void requireAtMost(long allowed, long found, String what) {
+    FundingOracle funding(Derivative of) {
+        return fundings.computeIfAbsent(of, each -> new FundingOracle(this, each));
+    }
+
+    void pass(long timeNs) {
+        boolean isNewDay = TimeUnit.NANOSECONDS.toDays(books.nowNs + timeNs) > TimeUnit.NANOSECONDS.toDays(books.nowNs);
+        books.nowNs += timeNs;
+        for (Derivative each : books.derivatives) {
+            each.spentToday = isNewDay ? 0 : each.spentToday;
+            funding(each).pass(timeNs);
+        }
+    }
+
+    void onUpgrade(int fromVersion) {
+        books.isFair = true;
+        leavesVersion3 = fromVersion == 3;
+        count(
+                "upgrades from version " + fromVersion + " with positions",
+                books.derivatives.stream().anyMatch(each -> each.openInterest() > 0) ? 1 : 0);
+    }
+
+    /** Version 3 promises nothing, and its upgrade books what it has lost. The promises hold from the state after that. */
+    private void forgiveVersion3() {
+        breaches.clear();
+        referenceTimesNs.values().removeIf(timeNs -> books.nowNs - timeNs >= TimeUnit.DAYS.toNanos(1));
+        isMoving = true;
+        hasEverMoved = true;
+        leavesVersion3 = false;
+        for (Derivative each : books.derivatives) {
+            each.spentToday = 0;
+            each.hasMoved = true;
+        }
+    }
+
+    boolean isAmending() {
+        return stepBefore != null;
+    }
+
+    void require(boolean holds, String breach) {
+        if (!holds) {
+            breaches.add(breach);
+        }
+    }
+
+    void requireEqual(long expected, long found, String what) {
+        if (found != expected) {
+            breaches.add(what + ": " + found + ", expected " + expected);
+        }
+    }
+
+    void requireAtMost(long allowed, long found, String what) {
         if (found > allowed) {
             breaches.add(what + ": " + found + ", allowed " + allowed);
         }
@@ -111,7 +168,7 @@ final class Oracle {
     }
 
     void onDeposit(int account, long amount, long reference) {
-        if (!references.add(reference)) {
+        if (referenceTimesNs.put(reference, books.nowNs) != null) {
             books.earned[account] += amount;
             lose(Loss.BOOKED_TWICE, amount);
             requireAtMost(0, amount, "booked twice");
@@ -133,15 +190,21 @@ final class Oracle {
         stepBefore = of.step();
         count("new ticks with positions", tick != of.tick && of.openInterest() > 0 ? 1 : 0);
         count("new lots with positions", lot != of.lot && of.openInterest() > 0 ? 1 : 0);
+        funding(of).onNewTick(tick);
         of.tick = tick;
+        of.held = of.onTick(of.held);
         of.lot = lot;
         of.index = of.onTick(of.index);
         onOutsidePrice(of, of.onTick(of.anchor));
         changes.onAmended(of);
     }
 
-    void onCycle(Derivative of, long price, long fundingPerLot) {
-        long funding = Long.signum(fundingPerLot) * of.onLot(Math.abs(fundingPerLot)) / of.lot;
+    void onCycle(Derivative of, long price, BigDecimal fundingPerLot) {
+        long funding = fundingPerLot
+                .divide(BigDecimal.valueOf(of.value(of.lot, 1)), 0, RoundingMode.UP)
+                .longValueExact();
+        refunds.endCycle();
+        liquidationOrders = 0;
         endLiquidation();
         running = of;
         long beyondStep = Math.abs(price - of.mark) + Math.abs(funding) - (stepBefore == null ? of.step() : stepBefore);
@@ -155,24 +218,26 @@ final class Oracle {
             markStrain = Math.max(markStrain, Math.abs(price - of.mark) / (of.step() + 1.0));
             fundingStrain = Math.max(fundingStrain, Math.abs(funding) / (of.step() + 1.0));
         }
-        gapAllowance = isGap && isMoving ? of.openInterest() * beyondStep : 0;
-        lose(Loss.HOUSE_POSITION, of.lots[HOUSE] * (of.mark - price + funding));
+        gapAllowance = isGap && isMoving ? of.value(of.openInterest(), beyondStep) : 0;
+        lose(Loss.HOUSE_POSITION, of.value(of.lots[HOUSE], of.mark - price + funding));
         for (int account = 0; account <= Market.ACCOUNTS; account++) {
-            due[account] = of.gainAt(account, price) - of.lots[account] / of.lot * fundingPerLot;
-            of.settled[account] = of.lots[account] * price;
+            due[account] = of.gainAt(account, price) - FundingOracle.owed(fundingPerLot, of.lots[account] / of.lot);
+            of.settled[account] = of.value(of.lots[account], price);
         }
         of.mark = price;
     }
 
     /** Comes before its settlement cycle. */
-    void onFunding(Derivative of, long perLot, boolean isGiven) {
+    void onFunding(Derivative of, BigDecimal perLot, boolean isGiven) {
+        changes.excuse();
         isMoving |= isGiven || of.hasMoved;
         bystanderCause = Loss.BYSTANDER_FUNDING;
-        long withinBand = Math.max(-of.widestBand * of.lot, Math.min(of.widestBand * of.lot, perLot));
+        BigDecimal band = BigDecimal.valueOf(of.value(of.lot, of.widestBand));
+        BigDecimal withinBand = perLot.min(band).max(band.negate());
         for (int account : Market.BYSTANDERS) {
-            equities[account] -= Math.max(0, of.lots[account] / of.lot * withinBand);
+            equities[account] -= Math.max(0, FundingOracle.owed(withinBand, of.lots[account] / of.lot));
         }
-        count("computed funding", isGiven || perLot == 0 ? 0 : 1);
+        count("computed funding", isGiven || perLot.signum() == 0 ? 0 : 1);
         of.widestBand = of.band();
         of.hasMoved = of.anchor != of.index;
     }
@@ -180,6 +245,26 @@ final class Oracle {
     /** An account has received money in a settlement, or paid it. */
     void onSettlement(int account, long amount) {
         due[account] -= amount;
+        require(Long.signum(due[account]) != -Long.signum(amount), "a settlement has moved more than was due");
+    }
+
+    /** {@link RefundOracle} judges it against the charges and the liquidation account's loss. */
+    void onRefund(int account, long amount) {
+        refunds.onRefund(account, amount);
+        judgedFund -= amount;
+    }
+
+    /** It makes up for an earlier loss. So it is no new one for the debtor, and excuses no new cost of the fund. */
+    void onRepayment(int account, long amount) {
+        locks.endBust();
+        debts.onRepayment(account, amount);
+        judgedFund += amount;
+        equities[account] -= amount;
+    }
+
+    void onLiquidationOrder() {
+        count("further liquidation orders", Math.min(1, liquidationOrders));
+        liquidationOrders++;
     }
 
     void onSettled() {
@@ -191,6 +276,7 @@ final class Oracle {
                 coverStrain =
                         Math.max(coverStrain, 1 - Math.max(0, books.cover(account)) / (books.cash[account] + 1.0));
             }
+            debts.onUnpaid(running, account, -due[account]);
             lose(isGap ? Loss.GAP : Loss.UNPAID, -due[account]);
             lose(Loss.SEIZED, Math.min(seized[account], -due[account]));
         }
@@ -205,10 +291,11 @@ final class Oracle {
     void onLiquidation(Derivative of, int account, long lots) {
         changes.excuse();
         long spare = books.cover(account) + books.stress(account, of);
-        missingMargin += Math.max(0, Math.abs(of.lots[account]) * of.step() - Math.max(0, spare));
+        missingMargin += Math.max(0, of.value(Math.abs(of.lots[account]), of.step()) - Math.max(0, spare));
         count("partial liquidations", lots == of.lots[account] ? 0 : 1);
         count("liquidations at a steady price", isMoving ? 0 : 1);
         of.trade(HOUSE, account, lots, of.mark);
+        refunds.onLiquidation(of, account, lots);
         if (Market.BYSTANDERS.contains(account)) {
             bystanderCause = Loss.BYSTANDER_LIQUIDATED;
             exempt.set(account, Math.abs(of.mark - of.anchor) <= of.band());
@@ -217,19 +304,28 @@ final class Oracle {
 
     /** A liquidated account has paid the insurance fund. */
     void onCharge(int account, long amount) {
+        refunds.onCharge(account, amount);
         seized[account] += Math.max(0, Math.min(amount, -books.cover(account) - books.stress(account, running)));
     }
 
     void onDeleveraging(Derivative of, int account, long lots, long price) {
         of.trade(HOUSE, account, lots, price);
+        count(
+                "partial deleveraging with reduce-only orders",
+                of.lots[account] != 0 && books.ordersOf(account, of.id).stream().anyMatch(Books.Order::isReduceOnly)
+                        ? 1
+                        : 0);
         count("bystanders deleveraged at a steady price", !isMoving && Market.BYSTANDERS.contains(account) ? 1 : 0);
     }
 
     /** Comes before the trade changes the position. */
-    void onFill(Derivative of, Books.Order order, long quantity) {
+    void onFill(Books.Order order, long quantity, long price) {
+        if (order.limit() <= 0) {
+            count("auction fills of market orders", 1);
+            locks.onClosing(order, price);
+        }
         if (order.isReduceOnly()) {
-            long opposed = order.side() == Side.BUY ? -of.lots[order.account()] : of.lots[order.account()];
-            requireAtMost(opposed, quantity, "fill of a reduce-only order");
+            requireAtMost(books.opposed(order), quantity, "fill of a reduce-only order");
             count("reduce-only fills", 1);
         }
         count("house trades", order.account() == HOUSE ? 1 : 0);
@@ -258,6 +354,13 @@ final class Oracle {
 
     void endTransaction() {
         endLiquidation();
+        refunds.endCycle();
+        if (leavesVersion3) {
+            forgiveVersion3();
+        }
+        locks.endBust();
+        debts.endTransaction();
+        protection.endTransaction();
         for (Derivative each : books.derivatives) {
             each.widestBand = Math.max(each.widestBand, each.band());
             requireAtMost(0, Math.abs(each.lots[HOUSE]), "promise 1, position of the house");

@@ -1,10 +1,13 @@
 package org.tallystick.engine.collusion;
 
+import java.math.BigDecimal;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.codecs.EventStreamFormat;
@@ -12,6 +15,7 @@ import org.tallystick.codecs.events.AccountClosedDecoder;
 import org.tallystick.codecs.events.CapacitySetDecoder;
 import org.tallystick.codecs.events.ClosedOutDecoder;
 import org.tallystick.codecs.events.CommandRejectedDecoder;
+import org.tallystick.codecs.events.DebtChangedDecoder;
 import org.tallystick.codecs.events.DeleveragedDecoder;
 import org.tallystick.codecs.events.FreezeChangedDecoder;
 import org.tallystick.codecs.events.IndexSetDecoder;
@@ -35,11 +39,19 @@ import org.tallystick.codecs.events.OrderStateDecoder;
 import org.tallystick.codecs.events.ParticipantChangedDecoder;
 import org.tallystick.codecs.events.ParticipantClosedDecoder;
 import org.tallystick.codecs.events.PhaseChangedDecoder;
+import org.tallystick.codecs.events.PositionChangedDecoder;
+import org.tallystick.codecs.events.PriceGuardSetDecoder;
+import org.tallystick.codecs.events.PriceHeldDecoder;
+import org.tallystick.codecs.events.ProtectionSetDecoder;
+import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.events.RunSettledDecoder;
+import org.tallystick.codecs.events.SettlementTermsSetDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.AggressorSide;
+import org.tallystick.codecs.types.DebtCause;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.OrdType;
@@ -47,11 +59,17 @@ import org.tallystick.codecs.types.OrderTermsDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Standing;
+import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.FrameSink;
+import org.tallystick.engine.reference.VenueAccess;
 
 /** Decodes an engine's frames for an {@link Oracle}. */
 final class OracleFeed implements FrameSink {
+    private static final Set<Standing> UNCOUNTED =
+            EnumSet.of(Standing.SLEEPING, Standing.ELECTED, Standing.HELD, Standing.AT_BAND);
+    private static final Set<OrdType> STOPS = EnumSet.of(OrdType.STOP, OrdType.STOP_LIMIT, OrdType.TRAILING_STOP);
+
     private final Oracle oracle;
     private final Books books;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -83,6 +101,10 @@ final class OracleFeed implements FrameSink {
         while (at < offset + length) {
             header.wrap(buffer, at + EventStreamFormat.EVENT_PREFIX_LENGTH);
             oracle.count(WireSchema.events().message(header.templateId()).name(), 1);
+            if (header.templateId() != TransferBookedDecoder.TEMPLATE_ID
+                    && header.templateId() != PositionChangedDecoder.TEMPLATE_ID) {
+                oracle.locks.endBust();
+            }
             onOrderEvent();
             at += buffer.getShort(at + EventStreamFormat.EVENT_LENGTH_OFFSET, ByteOrder.LITTLE_ENDIAN);
         }
@@ -108,6 +130,9 @@ final class OracleFeed implements FrameSink {
             case OrderAcceptedDecoder.TEMPLATE_ID -> {
                 OrderAcceptedDecoder event = as(new OrderAcceptedDecoder());
                 oracle.changes.onOrder(event.order().accountId());
+                if (event.order().accountId() == VenueAccess.HOUSE) {
+                    oracle.onLiquidationOrder();
+                }
                 oracle.count(event.order().ordType(), 1);
                 oracle.count(event.order().timeInForce(), 1);
                 oracle.count("quotes", event.order().flags().quote() ? 1 : 0);
@@ -133,11 +158,7 @@ final class OracleFeed implements FrameSink {
                 OrderReducedDecoder event = as(new OrderReducedDecoder());
                 put(event.order(), event.terms());
             }
-            case OrderCancelledDecoder.TEMPLATE_ID -> {
-                OrderCancelledDecoder event = as(new OrderCancelledDecoder());
-                oracle.count(event.reason(), 1);
-                books.orders.remove(event.order().orderId());
-            }
+            case OrderCancelledDecoder.TEMPLATE_ID -> onCancel(as(new OrderCancelledDecoder()));
             case OrderExpiredDecoder.TEMPLATE_ID ->
                 books.orders.remove(as(new OrderExpiredDecoder()).order().orderId());
             case OrderRejectedDecoder.TEMPLATE_ID -> {
@@ -158,8 +179,6 @@ final class OracleFeed implements FrameSink {
             }
             case MessageRefusedDecoder.TEMPLATE_ID ->
                 throw new AssertionError(as(new MessageRefusedDecoder()).toString());
-            case PhaseChangedDecoder.TEMPLATE_ID ->
-                oracle.count(as(new PhaseChangedDecoder()).phase(), 1);
             default -> onMoneyEvent();
         }
     }
@@ -174,8 +193,12 @@ final class OracleFeed implements FrameSink {
             case RunSettledDecoder.TEMPLATE_ID -> oracle.onSettled();
             case IndexSetDecoder.TEMPLATE_ID -> {
                 IndexSetDecoder event = as(new IndexSetDecoder());
-                books.derivative(event.instrumentId()).index = event.price();
-                oracle.onOutsidePrice(books.derivative(event.instrumentId()), event.price());
+                Derivative of = books.derivative(event.instrumentId());
+                of.index = event.price();
+                long anchor = of.index + of.share(of.index, of.basisPpm);
+                oracle.count("anchors with a basis", anchor == of.index ? 0 : 1);
+                oracle.locks.onPrice(of, of.index, anchor);
+                oracle.onOutsidePrice(of, anchor);
             }
             case ClosedOutDecoder.TEMPLATE_ID -> {
                 ClosedOutDecoder event = as(new ClosedOutDecoder());
@@ -203,6 +226,45 @@ final class OracleFeed implements FrameSink {
                 LiquidationBudgetSetDecoder event = as(new LiquidationBudgetSetDecoder());
                 books.derivative(event.instrumentId()).budget = event.amount();
             }
+            case DebtChangedDecoder.TEMPLATE_ID -> {
+                DebtChangedDecoder event = as(new DebtChangedDecoder());
+                oracle.count(event.debtCause(), 1);
+                oracle.debts.onStated(event.accountId(), event.debt(), event.debtCause() == DebtCause.WRITTEN_OFF);
+            }
+            default -> onControlEvent();
+        }
+    }
+
+    private void onControlEvent() {
+        switch (header.templateId()) {
+            case PhaseChangedDecoder.TEMPLATE_ID -> {
+                PhaseChangedDecoder event = as(new PhaseChangedDecoder());
+                oracle.count(event.phase(), 1);
+                oracle.protection.onPhase(books.derivative(event.instrumentId()), event.phase());
+            }
+            case SettlementTermsSetDecoder.TEMPLATE_ID -> {
+                SettlementTermsSetDecoder event = as(new SettlementTermsSetDecoder());
+                Derivative of = books.derivative(event.instrumentId());
+                of.feePpm = event.liquidationFeePpm();
+                of.basisPpm = event.basisPpm() == SettlementTermsSetDecoder.basisPpmNullValue() ? 0 : event.basisPpm();
+                oracle.funding(of).onTerms(event.fundingPeriodMs(), event.fundingIntervalMs());
+                oracle.changes.onChange();
+            }
+            case PriceGuardSetDecoder.TEMPLATE_ID -> {
+                PriceGuardSetDecoder event = as(new PriceGuardSetDecoder());
+                books.derivative(event.instrumentId()).maxJumpPpm = event.maxJump();
+            }
+            case PriceHeldDecoder.TEMPLATE_ID -> {
+                PriceHeldDecoder event = as(new PriceHeldDecoder());
+                oracle.count(event.heldKind(), 1);
+                books.derivative(event.instrumentId()).held = event.price();
+            }
+            case ProtectionSetDecoder.TEMPLATE_ID -> {
+                ProtectionSetDecoder event = as(new ProtectionSetDecoder());
+                books.derivative(event.instrumentId()).priceBandPpm = event.dynamicBand();
+            }
+            case RulesUpgradedDecoder.TEMPLATE_ID ->
+                oracle.onUpgrade(as(new RulesUpgradedDecoder()).previousRulesVersion());
             default -> onChangeEvent();
         }
     }
@@ -241,17 +303,31 @@ final class OracleFeed implements FrameSink {
     private void put(OrderStateDecoder order, OrderTermsDecoder terms) {
         Standing standing = terms == null ? Standing.ACTIVE : terms.standing();
         long limit = order.ordType() == OrdType.PEGGED ? terms.pegLimit() : order.price();
-        boolean counts =
-                limit > 0 && standing != Standing.SLEEPING && standing != Standing.ELECTED && standing != Standing.HELD;
-        books.put(new Books.Order(
+        boolean counts = limit > 0 && !UNCOUNTED.contains(standing);
+        Books.Order old = books.orders.get(order.orderId());
+        Books.Order next = new Books.Order(
                 order.orderId(),
                 order.accountId(),
                 order.instrumentId(),
                 order.side(),
                 limit,
+                standing == Standing.ACTIVE ? Math.max(0, order.price()) : 0,
                 order.leavesQty(),
                 counts,
-                order.flags().reduceOnly()));
+                order.flags().reduceOnly());
+        books.put(next);
+        if (next.instrument() != Market.SPOT && next.risksMoreThan(old)) {
+            oracle.locks.onRisk(next);
+        }
+    }
+
+    private void onCancel(OrderCancelledDecoder event) {
+        OrderStateDecoder order = event.order();
+        boolean isImmediate = order.timeInForce() == TimeInForce.IOC || order.timeInForce() == TimeInForce.FOK;
+        oracle.count(event.reason(), 1);
+        oracle.protection.onCancel(
+                books.orders.get(order.orderId()), event.reason(), STOPS.contains(order.ordType()) && !isImmediate);
+        books.orders.remove(order.orderId());
     }
 
     private void onTrade(TradeDecoder event) {
@@ -266,15 +342,26 @@ final class OracleFeed implements FrameSink {
         oracle.changes.onOrder(buy.account());
         oracle.changes.onOrder(sell.account());
         oracle.count(event.aggressor(), 1);
+        books.lastTradeId = event.tradeId();
         if (event.instrumentId() != Market.SPOT) {
             Derivative of = books.derivative(event.instrumentId());
-            oracle.onFill(of, buy, event.quantity());
-            oracle.onFill(of, sell, event.quantity());
+            oracle.onFill(buy, event.quantity(), event.price());
+            oracle.onFill(sell, event.quantity(), event.price());
+            if (event.aggressor() != AggressorSide.NONE) {
+                oracle.protection.onContinuousTrade(of, buy.account(), sell.account(), event.price());
+            }
             of.trade(buy.account(), sell.account(), event.quantity(), event.price());
+        } else if (!buy.counts()) {
+            oracle.count("auction fills of spot stops", 1);
+            oracle.locks.onSpotSpending(buy.account(), event.quantity() * event.price());
         }
     }
 
     private void onBust(TradeBustedDecoder event) {
+        for (int account : List.of(event.buyAccountId(), event.sellAccountId())) {
+            oracle.debts.onBust(event.instrumentId(), account, event.tradeId());
+            oracle.locks.beginBust(account);
+        }
         if (event.instrumentId() != Market.SPOT) {
             books.derivative(event.instrumentId())
                     .trade(event.sellAccountId(), event.buyAccountId(), event.quantity(), event.price());
@@ -287,6 +374,7 @@ final class OracleFeed implements FrameSink {
         if (event.assetId() != Market.USD) {
             return;
         }
+        beforeTransfer(event);
         LedgerAccount from = event.fromLedger();
         LedgerAccount to = event.toLedger();
         boolean isInside = from != LedgerAccount.OUTSIDE && to != LedgerAccount.OUTSIDE;
@@ -307,22 +395,47 @@ final class OracleFeed implements FrameSink {
         }
     }
 
+    private void beforeTransfer(TransferBookedDecoder event) {
+        TransferKind kind = event.transferKind();
+        if (kind == TransferKind.WITHDRAWAL || kind == TransferKind.TRANSFER) {
+            oracle.debts.onPayment(event.fromAccountId());
+            oracle.locks.onPayment(event.fromAccountId(), event.amount());
+        } else if (kind == TransferKind.HOLD && !oracle.isAmending()) {
+            oracle.locks.onSpotSpending(event.fromAccountId(), event.amount());
+        } else if (kind == TransferKind.DEBT) {
+            oracle.onRepayment(event.fromAccountId(), event.amount());
+        } else if (kind == TransferKind.REFUND) {
+            oracle.onRefund(event.toAccountId(), event.amount());
+        }
+    }
+
     private void onTerms(MarginTermsSetDecoder event) {
         Derivative of = books.derivative(event.instrumentId());
         of.rangePpm = event.houseRangePpm();
-        List<Integer> rates = new ArrayList<>();
-        event.tiers().forEach(tier -> rates.add(tier.maintenancePpm()));
-        newRatePpm = Collections.min(rates);
+        of.maxAgeNs = TimeUnit.MILLISECONDS.toNanos(event.maxPriceAgeMs());
+        of.tiers = new ArrayList<>();
+        event.tiers()
+                .forEach(tier ->
+                        of.tiers.add(new Derivative.Tier(tier.fromValue(), tier.initialPpm(), tier.maintenancePpm())));
+        newRatePpm = of.tiers.stream()
+                .mapToLong(Derivative.Tier::maintenancePpm)
+                .min()
+                .orElseThrow();
     }
 
     private void onMark(MarkSetDecoder event) {
         Derivative of = books.derivative(event.instrumentId());
         MarkKind kind = event.markKind();
-        long funding = wide(MarkSetDecoder.fundingPerLotEncodingOffset());
+        long fraction =
+                event.fundingFraction() == MarkSetDecoder.fundingFractionNullValue() ? 0 : event.fundingFraction();
+        BigDecimal funding = BigDecimal.valueOf(wide(MarkSetDecoder.fundingPerLotEncodingOffset()))
+                .add(BigDecimal.valueOf(fraction, FundingOracle.DECIMALS));
         oracle.count(kind, 1);
-        if (kind == MarkKind.GIVEN || kind == MarkKind.FINAL) {
+        if (kind == MarkKind.GIVEN || kind == MarkKind.FINAL || kind == MarkKind.UPGRADE) {
+            oracle.locks.onPrice(of, event.price(), event.price());
             oracle.onOutsidePrice(of, event.price());
         } else if (kind == MarkKind.FUNDING) {
+            oracle.funding(of).onFunding(event, funding);
             oracle.onFunding(of, funding, event.rate() != MarkSetDecoder.rateNullValue());
         }
         oracle.onCycle(of, event.price(), funding);

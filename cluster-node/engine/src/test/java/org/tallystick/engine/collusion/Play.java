@@ -20,12 +20,16 @@ record Play(Venue venue, List<Move> moves, Oracle oracle, long gain, long realGa
         operator.open();
         market.oracle.reach.clear();
         try {
-            for (Move move : moves) {
+            for (int at = 0; at < moves.size(); at++) {
+                Move move = moves.get(at);
                 RandomGenerator random = new SplittableRandom(move.variant());
                 if (move.kind().isOwn()) {
                     new Coalition(market, move, random).make();
                 } else {
                     operator.make(move, random);
+                }
+                if (at + 1 == Math.min(venue.upgradeAfter(), moves.size())) {
+                    operator.upgrade();
                 }
             }
             operator.close();

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /** Starts from random plans, changes them at random, and keeps what brings the coalition no less. */
 final class TheftSearch {
@@ -69,6 +70,11 @@ final class TheftSearch {
 
     private List<Move> randomPlan(Venue venue) {
         List<Move> moves = new ArrayList<>();
+        List<Opening> openings =
+                Stream.of(Opening.values()).filter(each -> each.suits(venue)).toList();
+        if (!openings.isEmpty() && random.nextInt(3) > 0) {
+            moves.addAll(Move.oneOf(random, openings).draw(venue, random));
+        }
         for (int id = 1; id <= venue.derivatives(); id++) {
             Move any = Move.draw(venue, random);
             if (random.nextInt(4) > 0) {

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.TradingPhase;
@@ -20,7 +23,7 @@ import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.testing.Seeded;
 
 /**
- * {@code -Dtallystick.collusion.plays=N} sets the length of the search under version 4, and
+ * {@code -Dtallystick.collusion.plays=N} sets the length of the search under versions 4 and 5, and
  * {@code -Dtallystick.collusion.seed=S} draws other plans.
  */
 @Tag("slow")
@@ -29,6 +32,7 @@ class TheftSearchTest {
     private static final long SEED = Seeded.seed("tallystick.collusion.seed", 1);
     private static final int MOST_PLAYS_FOR_A_LEAK = 20_000;
     private static final int LONG_SEARCH = 10_000;
+    private static final List<Integer> SOLVENT_RULES = List.of(4, 5);
 
     private static final List<Object> COMMON = List.of(
             "ClosedOut",
@@ -51,6 +55,15 @@ class TheftSearchTest {
             "liquidations at a steady price",
             "house trades",
             "quotes",
+            "upgrades from version 3 with positions",
+            "upgrades from version 4 with positions",
+            "scheduled funding",
+            "anchors with a basis",
+            "locked accounts that close at a loss",
+            OutsidePrice.FINAL,
+            RestateReason.PRICE_BAND,
+            TransferKind.REFUND,
+            TransferKind.DEBT,
             "reduce-only fills",
             "stops triggered by the mark",
             RejectReason.STALE_PRICE,
@@ -64,6 +77,17 @@ class TheftSearchTest {
             "liquidations that spent budget",
             "bystanders deleveraged at a steady price",
             "computed funding",
+            "funding at its cap",
+            "funding on the terms of version 4",
+            "liquidations on the terms of version 4",
+            "further liquidation orders",
+            "shared closing costs",
+            "auction fills of market orders",
+            "auction fills of spot stops",
+            "partial deleveraging with reduce-only orders",
+            "payments limited by the quotes of a future",
+            RejectReason.LOSS_UNPAID,
+            RestateReason.AMENDED,
             "ParticipantClosed",
             "ParticipantChanged",
             "CapacitySet",
@@ -75,8 +99,8 @@ class TheftSearchTest {
             TradingPhase.REOPENING_AUCTION);
 
     /** A short search climbs less, and so sees more venues. */
-    private static TheftSearch inAnyVenue(int rules) {
-        return new TheftSearch(SEED, random -> Venue.draw(rules, random), Math.max(8, Math.min(100, PLAYS / 50)));
+    private static TheftSearch inAnyVenue(Function<Random, Venue> venues) {
+        return new TheftSearch(SEED, venues, Math.max(8, Math.min(100, PLAYS / 50)));
     }
 
     /** Where nothing can be gained, plans that make more rules meet, or come nearer to a limit, are better. */
@@ -85,8 +109,8 @@ class TheftSearchTest {
     }
 
     @Test
-    void shouldFindNoTheftUnderVersion4() {
-        TheftSearch search = inAnyVenue(4);
+    void shouldFindNoTheftFromVersion4On() {
+        TheftSearch search = inAnyVenue(Venue::drawSolvent);
         Optional<Play> found = search.find(PLAYS, Play::breaksAPromise, TheftSearchTest::variety);
         System.out.println(search.plays() + " plays of seed " + SEED + " reached " + search.reach);
         assertEquals(Optional.empty(), found);
@@ -99,7 +123,7 @@ class TheftSearchTest {
 
     @Test
     void shouldFindATheftUnderVersion3WithTheSameSearch() {
-        TheftSearch search = inAnyVenue(3);
+        TheftSearch search = inAnyVenue(random -> Venue.draw(3, 0, random));
         Optional<Play> found =
                 search.find(PLAYS, play -> play.breaksAPromise() && play.stolen() > 0, TheftSearchTest::variety);
         System.out.println("after " + search.plays() + " plays, " + found);
@@ -126,7 +150,10 @@ class TheftSearchTest {
     }
 
     private static void assertNothingFound(KnownLeak leak, int plays) {
-        assertEquals(Optional.empty(), leak.search(4, SEED).find(plays, TheftSearchTest::isHarmful, leak::hint));
+        for (int rules : SOLVENT_RULES) {
+            assertEquals(
+                    Optional.empty(), leak.search(rules, SEED).find(plays, TheftSearchTest::isHarmful, leak::hint));
+        }
     }
 
     private static boolean isHarmful(Play play) {
@@ -138,7 +165,9 @@ class TheftSearchTest {
         Play found = search.find(MOST_PLAYS_FOR_A_LEAK, leak::showsIn, leak::hint)
                 .orElseThrow(() -> new AssertionError(leak + " was not found"));
         System.out.println(leak + " after " + search.plays() + " plays, " + found);
-        Play again = Play.of(leak.venue(4), found.moves());
-        assertFalse(isHarmful(again), again::toString);
+        for (int rules : SOLVENT_RULES) {
+            Play again = Play.of(leak.venue(rules), found.moves());
+            assertFalse(isHarmful(again), again::toString);
+        }
     }
 }

@@ -6,14 +6,18 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import org.tallystick.codecs.Rules;
 import org.tallystick.engine.collusion.Move.Kind;
 
-/** What an operator has chosen, and the kinds of move that a plan may have. A kind that is listed twice is drawn twice as often. */
-record Venue(int rules, int derivatives, long price, Set<Trait> traits, List<Kind> kinds) {
+/**
+ * What an operator has chosen, and the kinds of move that a plan may have. A kind that is listed twice is drawn twice as often.
+ *
+ * @param upgradeAfter the moves before an upgrade to the newest rules; 0 for no upgrade
+ */
+record Venue(
+        int rules, int upgradeAfter, int derivatives, long price, Units units, Set<Trait> traits, List<Kind> kinds) {
     /**
      * Rules that meet only after several particular moves: funding and margin terms, cross margin, the budget, linked
-     * orders, amendments, and freezes.
+     * orders, amendments, freezes, refunds, locks, debts, stops at bands, auctions, scheduled funding, and the basis.
      */
     private static final List<List<Kind>> THEMES = List.of(
             List.of(Kind.CROSS, Kind.QUOTE, Kind.COMPUTED_MARK, Kind.WAIT, Kind.TERMS, Kind.WITHDRAW, Kind.FUNDING),
@@ -38,7 +42,78 @@ record Venue(int rules, int derivatives, long price, Set<Trait> traits, List<Kin
                     Kind.UNFREEZE,
                     Kind.TRANSFER,
                     Kind.DELIST,
-                    Kind.CLOSE));
+                    Kind.CLOSE),
+            List.of(
+                    Kind.CROSS,
+                    Kind.LADDER,
+                    Kind.STEP,
+                    Kind.STEP,
+                    Kind.GIVEN_FUNDING,
+                    Kind.LIQUIDATION_FEE,
+                    Kind.STOP_LOSS),
+            List.of(
+                    Kind.CROSS,
+                    Kind.TYPO,
+                    Kind.OUTAGE,
+                    Kind.WORST_LIMIT,
+                    Kind.WORST_REPLACE,
+                    Kind.BRACKET,
+                    Kind.EXIT,
+                    Kind.STEP,
+                    Kind.WITHDRAW,
+                    Kind.SPOT_ORDER,
+                    Kind.BUST),
+            List.of(
+                    Kind.CROSS,
+                    Kind.GAP,
+                    Kind.GAP,
+                    Kind.CONFIRM,
+                    Kind.BUST,
+                    Kind.WITHDRAW,
+                    Kind.SPOT_ORDER,
+                    Kind.QUOTE),
+            List.of(
+                    Kind.CROSS,
+                    Kind.STOP_LOSS,
+                    Kind.STOP_LOSS,
+                    Kind.AMBUSH,
+                    Kind.STEP,
+                    Kind.STEP,
+                    Kind.WAIT,
+                    Kind.WITHDRAW,
+                    Kind.TICK),
+            List.of(
+                    Kind.CROSS,
+                    Kind.PHASE,
+                    Kind.EXIT,
+                    Kind.EXIT,
+                    Kind.AMBUSH,
+                    Kind.REOPEN,
+                    Kind.WAIT,
+                    Kind.WITHDRAW,
+                    Kind.TYPO,
+                    Kind.SPOT_STOP),
+            List.of(
+                    Kind.CROSS,
+                    Kind.QUOTE,
+                    Kind.COMPUTED_MARK,
+                    Kind.FUNDING_TERMS,
+                    Kind.WAIT,
+                    Kind.WAIT,
+                    Kind.WITHDRAW),
+            List.of(Kind.CROSS, Kind.BASIS, Kind.QUOTE, Kind.COMPUTED_MARK, Kind.WITHDRAW, Kind.INDEX_GAP));
+
+    /** Those with which the derivatives are listed. */
+    record Units(int tick, int lot, int multiplier) {
+        static final Units ONES = new Units(1, 1, 1);
+
+        static Units draw(Random random) {
+            return new Units(
+                    Move.oneOf(random, List.of(1, 2, 5)),
+                    Move.oneOf(random, List.of(1, 2, 5)),
+                    Move.oneOf(random, List.of(1, 3, 10)));
+        }
+    }
 
     /**
      * Without any, margins are 10% and 5%, the price range of liquidation orders is 5%, there are no fees, and the
@@ -50,6 +125,12 @@ record Venue(int rules, int derivatives, long price, Set<Trait> traits, List<Kin
         REBATES,
         /** Under version 4, margins of 25% and 20%, and so a wide band. */
         HIGH_MARGINS,
+        /** Margins of 2% and 1%, unless they are high. */
+        LOW_MARGINS,
+        /** Under version 5, a liquidation fee of 0.1%, and funding every second with a period of a minute. */
+        SETTLEMENT_TERMS,
+        /** In each {@link Kind#HOUR}, the operator lets the basis of the future follow its quotes. */
+        AUTOMATIC_BASIS,
         EMPTY_FUND,
         BUDGET,
         PRICE_BANDS,
@@ -64,10 +145,23 @@ record Venue(int rules, int derivatives, long price, Set<Trait> traits, List<Kin
         STOP_LOSS
     }
 
+    Venue(int rules, int derivatives, long price, Set<Trait> traits, List<Kind> kinds) {
+        this(rules, 0, derivatives, price, Units.ONES, traits, kinds);
+    }
+
+    /** Half begin under version 5, three in eight upgrade to it, and the rest stay under version 4. */
+    static Venue drawSolvent(Random random) {
+        return switch (random.nextInt(8)) {
+            case 0 -> draw(4, 0, random);
+            case 1, 2, 3 -> draw(random.nextInt(3, 5), random.nextInt(1, 12), random);
+            default -> draw(5, 0, random);
+        };
+    }
+
     /** Each venue omits and favours other kinds of move, or has a theme, so that rare combinations become likely. */
-    static Venue draw(int rules, Random random) {
+    static Venue draw(int rules, int upgradeAfter, Random random) {
         Set<Trait> traits = EnumSet.allOf(Trait.class);
-        traits.removeIf(trait -> random.nextInt(5) < 3);
+        traits.removeIf(trait -> trait == Trait.AUTOMATIC_BASIS || random.nextInt(5) < 3);
         boolean isSteady = random.nextBoolean();
         boolean isFixed = random.nextBoolean();
         int omittedPercent = Move.oneOf(random, List.of(0, 40, 60));
@@ -80,24 +174,28 @@ record Venue(int rules, int derivatives, long price, Set<Trait> traits, List<Kin
             kinds.addAll(Collections.nCopies(weight, kind));
         }
         long price = List.of(61, 100, 100, 1_000).get(random.nextInt(4));
+        Units units = Units.draw(random);
         return new Venue(
                 rules,
+                upgradeAfter,
                 1 + random.nextInt(Market.DERIVATIVES),
-                price,
+                price * units.tick,
+                units,
                 traits,
-                random.nextInt(3) == 0 ? Move.oneOf(random, THEMES) : kinds);
+                random.nextBoolean() ? Move.oneOf(random, THEMES) : kinds);
     }
 
     boolean has(Trait trait) {
         return traits.contains(trait);
     }
 
-    boolean hasVersion4() {
-        return new Rules(rules).has(Rules.Feature.SOLVENCY);
+    boolean hasSpot() {
+        return kinds.contains(Kind.SPOT_ORDER) || kinds.contains(Kind.SPOT_STOP);
     }
 
     @Override
     public String toString() {
-        return "version " + rules + ", " + derivatives + " derivatives at " + price + ", " + traits;
+        return "version " + rules + (upgradeAfter > 0 ? " for " + upgradeAfter + " moves" : "") + ", " + derivatives
+                + " derivatives at " + price + ", " + units + ", " + traits;
     }
 }

@@ -12,7 +12,7 @@ record VenueChange(Market market, Move move, RandomGenerator random) {
     private static final String PARTICIPANT = "participantId";
 
     void make(long fairPrice) {
-        boolean isSpot = market.venue.kinds().contains(Move.Kind.SPOT_ORDER) && random.nextInt(3) == 0;
+        boolean isSpot = market.venue.hasSpot() && random.nextInt(3) == 0;
         int id = isSpot ? Market.SPOT : move.instrument();
         Fields amendment = Market.about("AmendRequest", id);
         market.operate(
