@@ -79,6 +79,11 @@ final class TermsInvariants {
             case SLEEPING -> terms.has(order, Term.STOP_PRICE);
             case ELECTED ->
                 instrument.phase() != TradingPhase.CONTINUOUS || instrument.hasCascade() || instrument.hasDueOrders();
+            case AT_BAND ->
+                live.isExit(order)
+                        && OrderRules.isStop(orders.ordType(order))
+                        && !OrderRules.isImmediate(orders.timeInForce(order))
+                        && OrderRules.hasLimit(orders.ordType(order)) == (orders.price(order) != Orders.NO_PRICE);
             case PARKED -> pegged && orders.price(order) == Orders.NO_PRICE;
             case HELD -> terms.has(order, Term.BRACKET_ORDER_ID);
             case IN_AUCTION -> auction && !OrderRules.hasLimit(orders.ordType(order));

@@ -7,6 +7,7 @@ import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.engine.reference.Event;
 import org.tallystick.engine.reference.Fields;
 import org.tallystick.engine.reference.MarketTerms;
+import org.tallystick.engine.reference.VenueAccess;
 
 /** Follows the bands from the events alone, as a reader of the stream does. No aggressor trades outside them. */
 final class BandAudit {
@@ -26,6 +27,7 @@ final class BandAudit {
     void note(Fields event) {
         if ("ProtectionSet".equals(event.message())) {
             PriceProtection protection = protections.get(event.id("instrumentId"));
+            protection.anchored(false);
             protection.set(new PriceProtection.Settings(
                     event.number("collar", PriceProtection.ABSENT),
                     event.number("dynamicBand", PriceProtection.ABSENT),
@@ -40,12 +42,14 @@ final class BandAudit {
                 && !event.number("tickSize").equals(ticks.put(event.id("instrumentId"), event.number("tickSize")))) {
             protections.put(event.id("instrumentId"), new PriceProtection(event.number("tickSize")));
         } else if ("ReferencePriceSet".equals(event.message())) {
-            protections.get(event.id("instrumentId")).auctioned(event.number("price"));
+            PriceProtection protection = protections.get(event.id("instrumentId"));
+            protection.references(event.number("price"), event.number("price"));
+            protection.anchored(event.has("anchored"));
         }
     }
 
     /** Takes a trade, and returns whether the bands allowed it. */
-    boolean allows(Event.Trade trade, boolean isAggressorsFirst) {
+    boolean allows(Event.Trade trade, boolean isAggressorsFirst, int rulesVersion) {
         PriceProtection protection = protections.get(trade.instrumentId());
         if (trade.aggressor() == AggressorSide.NONE) {
             protection.auctioned(trade.price());
@@ -56,6 +60,10 @@ final class BandAudit {
             upper = protection.band(true);
         }
         protection.traded(trade.price());
-        return lower == PriceProtection.ABSENT || trade.price() >= lower && trade.price() <= upper;
+        // Only the band on its losing side stops the liquidation account.
+        boolean mayBeLower = rulesVersion >= 5 && trade.buy().accountId() == VenueAccess.HOUSE;
+        boolean mayBeHigher = rulesVersion >= 5 && trade.sell().accountId() == VenueAccess.HOUSE;
+        return lower == PriceProtection.ABSENT
+                || (trade.price() >= lower || mayBeLower) && (trade.price() <= upper || mayBeHigher);
     }
 }

@@ -35,6 +35,7 @@ final class EventAudit {
     private final MoneyAudit money = new MoneyAudit();
     private long lastOrderId;
     private long lastTradeId;
+    private int rulesVersion;
 
     EventAudit(MarketTerms terms) {
         this.terms = terms;
@@ -46,10 +47,11 @@ final class EventAudit {
     /** Takes the events of one request. */
     void note(List<Event> events, int rulesVersion) {
 
+        this.rulesVersion = rulesVersion;
         events.forEach(this::note);
         money.note(events);
         if (rulesVersion >= 4) {
-            money.checkSolvency();
+            money.checkSolvency(rulesVersion);
         }
         require(live.size() <= terms.maxOpenOrders(), "bound of live orders");
     }
@@ -92,7 +94,7 @@ final class EventAudit {
         require(trade.tradeId() == ++lastTradeId, "trade ids without gaps");
         require(trade.quantity() > 0, "something is traded");
         Event.TradeSide aggressor = trade.aggressor() == AggressorSide.BUY ? trade.buy() : trade.sell();
-        require(bands.allows(trade, account(aggressor.orderId()).fills == 0), "a trade within the bands");
+        require(bands.allows(trade, account(aggressor.orderId()).fills == 0, rulesVersion), "a trade within the bands");
         for (Event.TradeSide side : List.of(trade.buy(), trade.sell())) {
             Account account = account(side.orderId());
             account.open -= trade.quantity();

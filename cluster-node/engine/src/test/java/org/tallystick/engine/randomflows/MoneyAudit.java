@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.tallystick.codecs.types.DebtCause;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
@@ -23,7 +24,8 @@ import org.tallystick.engine.reference.VenueAccess;
 
 /** Keeps a ledger from the events alone, and checks the invariants of {@code docs/reference/clearing.md} after each request. */
 final class MoneyAudit {
-    private static final Set<Standing> NOT_COUNTING = EnumSet.of(Standing.SLEEPING, Standing.ELECTED, Standing.HELD);
+    private static final Set<Standing> NOT_COUNTING =
+            EnumSet.of(Standing.SLEEPING, Standing.ELECTED, Standing.HELD, Standing.AT_BAND);
     private static final Position NONE = new Position(ZERO, ZERO);
 
     /** A ledger account. Its owner is an account, the derivative of an insurance fund, or null. */
@@ -48,6 +50,15 @@ final class MoneyAudit {
     private final Map<Long, Event.OrderState> orders = new HashMap<>();
 
     private final Map<Long, Long> open = new HashMap<>();
+
+    /** By account, what the present settlement cycle has charged. */
+    private final Map<Integer, BigInteger> charges = new HashMap<>();
+
+    /** By the cash that is liable. */
+    private final Map<Place, BigInteger> debts = new HashMap<>();
+
+    /** What the last unpaid loss or repayment adds to a debt. */
+    private BigInteger debtChange = ZERO;
 
     /** Takes the events of one request. */
     void note(List<Event> events) {
@@ -76,6 +87,12 @@ final class MoneyAudit {
         return clearing.get(instrumentId).has("baseAssetId");
     }
 
+    private boolean counts(Event.OrderState order) {
+        boolean hasLimit = order.price() != null || order.ordType() == OrdType.PEGGED;
+        return !NOT_COUNTING.contains(order.terms().standing())
+                && (hasLimit || isSpot(order.instrumentId()) && order.side() == Side.SELL);
+    }
+
     private void note(Fields event) {
         Integer id = event.id("instrumentId");
         switch (event.message()) {
@@ -96,7 +113,12 @@ final class MoneyAudit {
             case "InstrumentDelisted" -> delist(id);
             case "AccountClosed" -> close(event.id("accountId"));
             case "MarginTermsSet" -> tiers.put(id, event.group("tiers"));
-            case "MarkSet" -> marks.put(id, event.number("price"));
+            case "MarkSet" -> {
+                marks.put(id, event.number("price"));
+                charges.clear();
+            }
+            case "LossUnpaid" -> debtChange = event.wide("due").subtract(event.wide("paid"));
+            case "DebtChanged" -> changeDebt(event);
             case "TransferBooked" -> transfer(event);
             case "PositionChanged" -> change(event);
             case "RunSettled" ->
@@ -106,6 +128,18 @@ final class MoneyAudit {
                                 new Position(position.quantity, value(id, position.quantity, event.number("price"))));
             default -> {}
         }
+    }
+
+    private void changeDebt(Fields event) {
+        Place cash = new Place(event.id("assetId"), "CASH", event.id("accountId"));
+        BigInteger expected = debts.getOrDefault(cash, ZERO).add(debtChange).min(BigInteger.valueOf(Long.MAX_VALUE));
+        if (event.choice("debtCause", DebtCause.class) == DebtCause.WRITTEN_OFF) {
+            require(balances.getOrDefault(cash, ZERO).signum() == 0, "no debt is written off beside cash");
+            expected = ZERO;
+        }
+        require(expected.equals(event.wide("debt")), "a debt is what was left unpaid, less what was repaid");
+        debts.put(cash, expected);
+        debtChange = ZERO;
     }
 
     private void delist(int id) {
@@ -145,6 +179,10 @@ final class MoneyAudit {
                 "a transfer states the balances that follow from all before");
         switch (event.choice("transferKind", TransferKind.class)) {
             case DEPOSIT, INSURANCE -> totals.merge(from.assetId, amount, BigInteger::add);
+            case CLOSE_OUT -> charges.put(from.ownerId, amount);
+            case REFUND ->
+                require(amount.compareTo(charges.getOrDefault(to.ownerId, ZERO)) <= 0, "a refund is part of a charge");
+            case DEBT -> debtChange = amount.negate();
             case WITHDRAWAL, PAYOUT -> totals.merge(from.assetId, amount.negate(), BigInteger::add);
             default -> {}
         }
@@ -207,8 +245,7 @@ final class MoneyAudit {
         Map<Place, BigInteger> unexplained = new HashMap<>(balances);
         unexplained.keySet().removeIf(place -> !"HOLD".equals(place.kind));
         for (Event.OrderState order : orders.values()) {
-            if (isSpot(order.instrumentId())
-                    && !NOT_COUNTING.contains(order.terms().standing())) {
+            if (isSpot(order.instrumentId()) && counts(order)) {
                 int asset = clearing.get(order.instrumentId())
                         .id(order.side() == Side.BUY ? "quoteAssetId" : "baseAssetId");
                 unexplained.merge(
@@ -257,7 +294,7 @@ final class MoneyAudit {
     }
 
     /** What version 4 of the rules promises after every request. */
-    void checkSolvency() {
+    void checkSolvency(int rulesVersion) {
         Map<Place, BigInteger> needs = new HashMap<>();
         for (int id : marks.keySet()) {
             int asset = clearing.get(id).id("quoteAssetId");
@@ -275,7 +312,9 @@ final class MoneyAudit {
                 balances.getOrDefault(place, ZERO).compareTo(need) >= 0,
                 "every account is covered, and the house by its pool"));
         for (Event.OrderState order : orders.values()) {
-            if (order.terms().standing() != Standing.HELD) {
+            Standing standing = order.terms().standing();
+            boolean mayPrecede = rulesVersion >= 5 && (standing == Standing.SLEEPING || standing == Standing.ELECTED);
+            if (standing != Standing.HELD && !mayPrecede) {
                 checkReduces(order, open.get(order.orderId()));
             }
         }
@@ -297,8 +336,7 @@ final class MoneyAudit {
                 .forEach((account, position) -> losses.put(
                         account, position.settledValue.subtract(value(id, position.quantity.multiply(ticks), tick))));
         for (Event.OrderState order : orders.values()) {
-            if (order.instrumentId() == id
-                    && !NOT_COUNTING.contains(order.terms().standing())) {
+            if (order.instrumentId() == id && counts(order)) {
                 BigInteger bought = BigInteger.valueOf(open.get(order.orderId()) * (order.side() == Side.BUY ? 1 : -1));
                 BigInteger dearer = BigInteger.valueOf(limit(order) / tick).subtract(ticks);
                 losses.merge(

@@ -29,6 +29,13 @@ public record Fields(String message, Map<String, Object> values) {
         return new Fields(message, others);
     }
 
+    /** With the values of another message too. */
+    Fields withAll(Fields other) {
+        Map<String, Object> all = new TreeMap<>(values);
+        all.putAll(other.values);
+        return new Fields(message, all);
+    }
+
     /** Another message with some of these fields. */
     Fields as(String other, String... fields) {
         Fields copy = of(other);

@@ -77,11 +77,15 @@ public record MarketTerms(
 
         /** The nearest price that it can have; null for null. */
         Long nearestPrice(Long price) {
+            return roundedPrice(price, RoundingMode.HALF_UP);
+        }
+
+        Long roundedPrice(Long price, RoundingMode rounding) {
             if (price == null) {
                 return null;
             }
             long ticks = BigDecimal.valueOf(price)
-                    .divide(BigDecimal.valueOf(tick), RoundingMode.HALF_UP)
+                    .divide(BigDecimal.valueOf(tick), rounding)
                     .longValueExact();
             long most = Long.MAX_VALUE / tick;
             return Math.max(kind == InstrumentKind.SPREAD ? -most : 1, Math.min(ticks, most)) * tick;

@@ -3,9 +3,11 @@ package org.tallystick.engine.reference;
 import static org.tallystick.engine.reference.ReferenceChecks.blameIf;
 import static org.tallystick.engine.reference.ReferenceChecks.refuseIf;
 import static org.tallystick.engine.reference.ReferenceContract.big;
+import static org.tallystick.engine.reference.ReferenceContract.share;
 import static org.tallystick.engine.reference.ReferenceInstrument.those;
 
 import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.stream.Stream;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.TrailUnit;
 
 /** One amendment or rename of an instrument, by {@code docs/operating/changes.md}. */
@@ -62,11 +65,15 @@ final class ReferenceAmendment {
         rename();
         for (ReferenceOrder order : List.copyOf(instrument.live)) {
             if (order.open > 0 && !fits(order)) {
+                market.noteIf(
+                        market.links.releaseStop(order, partner -> market.isFair()),
+                        RareCase.STOP_OUTLIVES_AMENDED_PARTNER);
                 market.cancel(order, CancelReason.AMENDED);
             }
         }
         instrument.define(next);
         if (contract != null) {
+            contract.changedNs = market.nowNs;
             contract.terms = nextTerms();
             cancelUnfunded();
             roundPrices();
@@ -74,7 +81,9 @@ final class ReferenceAmendment {
         market.tell(event().with("previousSymbol", previousSymbol));
         if (changesTick()) {
             instrument.touch();
-            market.tell(instrument.protection.roundReferences());
+            instrument.fixSequence();
+            instrument.live.forEach(this::round);
+            instrument.protection.roundReferences(market);
         }
         instrument.live.forEach(market.funds::hold);
         if (instrument.isDerivative() && (changesTick() || next.lot() != old.lot())) {
@@ -125,9 +134,7 @@ final class ReferenceAmendment {
     }
 
     private boolean fits(ReferenceOrder order) {
-        boolean countsTicks = order.is(OrdType.PEGGED) || order.terms.trailUnit() == TrailUnit.TICKS;
-        return areOn(next.tick(), order.price, order.stopPrice())
-                && !(changesTick() && countsTicks)
+        return (!changesTick() || survivesTick(order))
                 && areOn(
                         next.lot(),
                         order.open,
@@ -136,6 +143,38 @@ final class ReferenceAmendment {
                         order.terms.get(StatedTerm.DISPLAY_QTY),
                         order.terms.get(StatedTerm.MIN_QTY))
                 && order.open + order.filled <= next.maxQty();
+    }
+
+    private boolean survivesTick(ReferenceOrder order) {
+        if (order.is(OrdType.PEGGED)) {
+            return false;
+        }
+        if (!market.isFair()) {
+            return areOn(next.tick(), order.price, order.stopPrice()) && order.terms.trailUnit() != TrailUnit.TICKS;
+        }
+        return areOn(next.tick(), order.price)
+                || !ReferenceFunds.standsToCount(order) && order.accepts(passiveLimit(order));
+    }
+
+    private Long passiveLimit(ReferenceOrder order) {
+        return next.roundedPrice(order.price, order.isBuy() ? RoundingMode.FLOOR : RoundingMode.CEILING);
+    }
+
+    private void round(ReferenceOrder order) {
+        Event.OrderState before = order.state();
+        order.price = passiveLimit(order);
+        order.set(
+                StatedTerm.STOP_PRICE,
+                next.roundedPrice(order.stopPrice(), order.awaitsRise() ? RoundingMode.CEILING : RoundingMode.FLOOR));
+        if (market.noteIf(order.terms.trailUnit() == TrailUnit.TICKS, RareCase.TRAILING_DISTANCE_CONVERTED)) {
+            order.set(
+                    StatedTerm.TRAIL_OFFSET,
+                    ReferenceAuction.said(share(
+                            big(order.terms.get(StatedTerm.TRAIL_OFFSET)), old.tick(), next.tick(), RoundingMode.UP)));
+        }
+        if (!order.state().equals(before)) {
+            market.events.add(new Event.Restated(order.state(), RestateReason.AMENDED));
+        }
     }
 
     private static boolean areOn(long unit, Long... values) {

@@ -30,6 +30,10 @@ final class ReferenceBudget {
     private long free;
     private long metInTurn;
 
+    // Of the liquidation orders of the present settlement cycle.
+    private long houseFills;
+    private long houseUnits;
+
     ReferenceBudget(ReferenceMarket market) {
         this.market = market;
     }
@@ -109,8 +113,20 @@ final class ReferenceBudget {
         return order.request.accountId() == VenueAccess.HOUSE;
     }
 
+    void beginLiquidation() {
+        houseFills = 0;
+        houseUnits = 0;
+    }
+
+    boolean mayLiquidate() {
+        return houseFills < maxFills() && houseUnits < exchangeUnits();
+    }
+
     long fillLimit(ReferenceOrder aggressor) {
-        if (!applies() || isHouse(aggressor)) {
+        if (isHouse(aggressor)) {
+            return maxFills() - houseFills;
+        }
+        if (!applies()) {
             return maxFills();
         }
         if (!aggressor.isAllOrNothing()) {
@@ -124,7 +140,7 @@ final class ReferenceBudget {
             return UNLIMITED;
         }
         if (isHouse(aggressor)) {
-            return exchangeUnits();
+            return exchangeUnits() - houseUnits;
         }
         return inTurn == null ? commandUnits(aggressor) : unitsOfTurn(inTurn);
     }
@@ -148,6 +164,9 @@ final class ReferenceBudget {
 
     void matched(ReferenceOrder aggressor, long met, long units, long searched) {
         if (isHouse(aggressor)) {
+            houseFills += met;
+            // Two more events, of two units each.
+            houseUnits += units + 4;
             return;
         }
         fills += met;

@@ -85,7 +85,7 @@ record ReferenceChanges(ReferenceMarket market, ReferenceExchange.Access access)
                     RejectReason.STALE_FILLED_QUANTITY);
             refuseIf(open > Long.MAX_VALUE - order.filled, RejectReason.QUANTITY_OVERFLOW);
             if (open > 0) {
-                ReferenceChecks.checkTotal(instrument, open + order.filled);
+                ReferenceChecks.checkTotal(market, order.request, open + order.filled);
             }
         }
         refuseIf(
@@ -178,7 +178,10 @@ record ReferenceChanges(ReferenceMarket market, ReferenceExchange.Access access)
         }
         if (request.stopPrice() != null && !request.stopPrice().equals(order.stopPrice())) {
             wanted.set(StatedTerm.STOP_PRICE, request.stopPrice());
-            wanted.standing = order.standing == Standing.ELECTED ? Standing.SLEEPING : order.standing;
+            wanted.standing = order.standing == Standing.ELECTED
+                            || market.noteIf(order.standing == Standing.AT_BAND, RareCase.WAITING_STOP_REPLACED)
+                    ? Standing.SLEEPING
+                    : order.standing;
         }
         return wanted;
     }

@@ -94,7 +94,7 @@ final class ReferenceChecks {
         refuseIf(needsMatching && instrument.isCall(), RejectReason.NOT_ALLOWED_IN_PHASE);
         checkTakesOrders(instrument);
         checkQuantity(instrument, order.quantity(), null);
-        checkTotal(instrument, order.quantity());
+        checkTotal(market, order, order.quantity());
         refuseIf(first && type == OrdType.MARKET && order.price() != null, RejectReason.PRICE_NOT_ALLOWED);
         refuseIf(
                 (type == OrdType.LIMIT || type == OrdType.STOP_LIMIT) && order.price() == null,
@@ -188,8 +188,13 @@ final class ReferenceChecks {
         }
     }
 
-    static void checkTotal(ReferenceInstrument instrument, long total) {
-        refuseIf(total < instrument.minQty, RejectReason.QUANTITY_BELOW_MINIMUM);
+    static void checkTotal(ReferenceMarket market, Request.New order, long total) {
+        ReferenceInstrument instrument = market.instruments.get(order.instrumentId());
+        refuseIf(
+                total < instrument.minQty
+                        && !market.noteIf(
+                                market.isFair() && order.has(Request.New.REDUCE_ONLY), RareCase.EXIT_BELOW_MINIMUM),
+                RejectReason.QUANTITY_BELOW_MINIMUM);
         refuseIf(total > instrument.maxQty, RejectReason.QUANTITY_ABOVE_MAXIMUM);
     }
 

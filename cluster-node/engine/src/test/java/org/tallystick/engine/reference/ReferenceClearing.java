@@ -61,6 +61,7 @@ final class ReferenceClearing {
         market.funds.hold(buy);
         market.funds.hold(sell);
         exchange(trade, false);
+        market.reduceOnly.noteAccountsOf(trade);
         if (!isOfHouse(trade)) {
             instrument.contract.lastPrice = trade.price();
         }
@@ -131,6 +132,16 @@ final class ReferenceClearing {
                 contract.lastSessions.put(seller, trade.sell().sessionId());
             }
         }
+    }
+
+    /** The session that hears of the end of a position. */
+    int sessionOf(ReferenceContract contract, int account) {
+        market.noteIf(!contract.lastSessions.containsKey(account), RareCase.REPORT_TO_HIGHEST_SESSION);
+        return contract.lastSessions.getOrDefault(
+                account,
+                VenueAccess.sessionOf(account) == VenueAccess.TRADER
+                        ? VenueAccess.SESSIONS
+                        : VenueAccess.sessionOf(account));
     }
 
     /** The event that is given has the price and the cause. */
@@ -218,6 +229,7 @@ final class ReferenceClearing {
         blameIf(trade.price() % instrument.tick != 0, RejectReason.PRICE_OFF_TICK, "tradeId");
         blameIf(trade.quantity() % instrument.lot != 0, RejectReason.QUANTITY_OFF_LOT, "tradeId");
         blameIf(isOfHouse(trade), RejectReason.UNSUPPORTED, "tradeId");
+        blameIf(market.debts.followed(trade), RejectReason.LOSS_UNPAID, "tradeId");
         refuseIf(buyer != seller && !market.funds.hasRoom(instrument, buyer, seller), RejectReason.BOUND_REACHED);
         Map<Place, BigInteger> balances = Map.copyOf(market.ledger.balances);
         List<ReferencePosition> positions = List.of(contract.position(buyer), contract.position(seller));
@@ -235,7 +247,10 @@ final class ReferenceClearing {
                                 .add(paid.sell)
                                 .signum()
                         < 0;
+        Map<ReferenceMargins, BigInteger> locked = lockedAvailable(trade);
         bust(trade);
+        boolean spendsLocked = locked.entrySet().stream()
+                .anyMatch(each -> each.getKey().available().compareTo(each.getValue()) < 0);
         lacksMoney |= market.ledger
                         .balance(Place.of(contract.quoteAssetId, LedgerAccount.FEES))
                         .signum()
@@ -253,6 +268,21 @@ final class ReferenceClearing {
         market.ledger.balances.clear();
         market.ledger.balances.putAll(balances);
         blameIf(lacksMoney, RejectReason.INSUFFICIENT_FUNDS, "tradeId");
+        blameIf(spendsLocked, RejectReason.STALE_PRICE, "tradeId");
+    }
+
+    /** The available balances of a trade's accounts that are locked. */
+    private Map<ReferenceMargins, BigInteger> lockedAvailable(Event.Trade trade) {
+        Map<ReferenceMargins, BigInteger> locked = new HashMap<>();
+        for (int asset : contractOf(trade).assetIds()) {
+            for (Event.TradeSide side : List.of(trade.buy(), trade.sell())) {
+                ReferenceMargins margins = ReferenceMargins.of(market, side.accountId(), asset);
+                if (margins.isLocked()) {
+                    locked.put(margins, margins.available());
+                }
+            }
+        }
+        return locked;
     }
 
     void bust(Event.Trade trade) {

@@ -21,6 +21,9 @@ final class ReferenceContract {
     /** Its {@code ClearedInstrumentDefinition}, with the latest margin terms. */
     Fields terms;
 
+    /** The fields of its last {@code SettlementTermsSet}, if it had one. */
+    Fields settlementTerms = Fields.of("SettlementTermsSet");
+
     final ReferenceSafeguards safeguards = new ReferenceSafeguards(this);
 
     /** By account, the session that last traded under version 4. */
@@ -47,6 +50,15 @@ final class ReferenceContract {
 
     /** The part of that sum which is mark price less anchor. */
     BigInteger tradedDifference = ZERO;
+
+    /** Null without a schedule. */
+    Long nextFundingNs;
+
+    /** The last settlement cycle, index price, amendment or change of phase. */
+    long changedNs;
+
+    /** As it was last published. */
+    Fields forecast = ReferenceFunding.NO_FORECAST;
 
     private final BigDecimal valueOfOne;
     private final BigDecimal baseOfOne;

@@ -49,8 +49,7 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
             case "ScheduleRequest" -> market.schedules.follow(command);
             case "StepRequest" -> market.schedules.override(command);
             case "ProtectionRequest" ->
-                market.tell(
-                        ReferenceChecks.instrument(market, command).protection.set(command));
+                ReferenceChecks.instrument(market, command).protection.set(market, command);
             case "ReferencePriceRequest" -> setReferencePrice(command);
             case "AuctionEndRequest" -> endAuction(command);
             case "HaltRequest" -> halt(command);
@@ -65,7 +64,10 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
             case "PriceGuardRequest" -> market.marks.setGuard(command);
             case "MarginTermsRequest" -> market.marks.setTerms(command);
             case "LiquidationBudgetRequest" -> market.marks.setBudget(command);
-            case "FundingRequest" -> market.marks.fund(command);
+            case "FundingRequest" -> market.funding.fund(command);
+            case "LiquidationFeeRequest" -> new ReferenceSettlementTerms(market).setFee(command);
+            case "FundingTermsRequest" -> new ReferenceSettlementTerms(market).setFunding(command);
+            case "BasisRequest" -> new ReferenceSettlementTerms(market).setBasis(command);
             case "FinalPriceRequest" -> market.marks.expire(command);
             default -> change(sender, command);
         }
@@ -136,8 +138,7 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
         long price = command.number("price");
         blameIf(price <= 0 && instrument.kind != InstrumentKind.SPREAD, RejectReason.PRICE_NOT_POSITIVE, "price");
         blameIf(price % instrument.tick != 0, RejectReason.PRICE_OFF_TICK, "price");
-        instrument.protection.moveBoth(price);
-        market.tell(command.renamed("ReferencePriceSet"));
+        instrument.protection.setReferences(market, price);
     }
 
     private void endAuction(Fields command) {
@@ -218,6 +219,7 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
                 .with("buyAccountId", trade.buy().accountId())
                 .with("sellAccountId", trade.sell().accountId()));
         market.clearing.bust(trade);
+        market.reduceOnly.noteAccountsOf(trade);
         for (Side side : List.of(Side.BUY, Side.SELL)) {
             Event.TradeSide order = side == Side.BUY ? trade.buy() : trade.sell();
             market.report(

@@ -2,8 +2,10 @@ package org.tallystick.engine.reference;
 
 import static java.math.BigInteger.ZERO;
 import static org.tallystick.engine.reference.ReferenceContract.big;
+import static org.tallystick.engine.reference.ReferenceContract.share;
 
 import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +20,8 @@ import org.tallystick.engine.reference.ReferenceLedger.Place;
 
 /** One settlement cycle of a derivative: section 8 of {@code docs/reference/clearing.md}. */
 final class ReferenceCycle {
+    private static final Fields NO_FUNDING = Fields.of("MarkSet").with("fundingPerLot", 0);
+
     private final ReferenceMarket market;
     private final ReferenceInstrument instrument;
     private final ReferenceContract contract;
@@ -39,12 +43,31 @@ final class ReferenceCycle {
         commonPool = Place.of(contract.quoteAssetId, LedgerAccount.COMMON_POOL);
     }
 
-    /** The rate is null unless funding was given one. */
-    void run(long mark, Long rate, BigInteger fundingPerLot) {
-        begin(mark, rate, fundingPerLot);
-        settle(fundingPerLot);
+    void run(long mark) {
+        contract.lastCycleNs = market.nowNs;
+        settle(mark, NO_FUNDING);
+        finish();
+    }
+
+    /** The payment is given as its fields of {@code MarkSet}. */
+    void fund(Fields payment) {
+        if (!payment.has("scheduledTime")) {
+            contract.lastCycleNs = market.nowNs;
+        }
+        if (market.isFair()
+                && contract.positions.keySet().stream()
+                        .anyMatch(
+                                each -> contract.unsettled(each, contract.mark).signum() != 0)) {
+            new ReferenceCycle(market, instrument, MarkKind.PRE_FUNDING).settle(contract.mark, NO_FUNDING);
+        }
+        settle(contract.mark, payment);
+        finish();
+    }
+
+    private void finish() {
         new ReferenceLiquidation(market, instrument).run();
         market.reduceOnly.followAll(RareCase.FOLLOWS_POSITION);
+        market.debts.collect();
         if (market.keepsCover()) {
             instrument.touch();
         }
@@ -52,9 +75,12 @@ final class ReferenceCycle {
 
     void expire(long price) {
         market.cancelAll(instrument.live, CancelReason.FINAL_PRICE);
-        begin(price, null, ZERO);
-        settle(ZERO);
+        contract.lastCycleNs = market.nowNs;
+        settle(price, NO_FUNDING);
         for (int account : List.copyOf(contract.positions.keySet())) {
+            if (market.isFair()) {
+                reportExpiry(account);
+            }
             market.clearing.changePosition(
                     instrument,
                     account,
@@ -63,21 +89,30 @@ final class ReferenceCycle {
         }
         mergePool();
         contract.expired = true;
+        contract.nextFundingNs = null;
+        contract.forecast = ReferenceFunding.NO_FORECAST;
+        if (market.isFair()) {
+            contract.safeguards.clearHeld();
+        }
         market.phases.closeForGood(instrument);
+    }
+
+    private void reportExpiry(int account) {
+        BigInteger position = contract.position(account).quantity();
+        int session = market.clearing.sessionOf(contract, account);
+        Fields expiry = event("PositionExpired").with("accountId", account).with("price", contract.mark);
+        market.tell(expiry.with("position", position).with("sessionId", session));
+        market.report(
+                session,
+                expiry.renamed("LiquidationReport")
+                        .with("charge", 0)
+                        .with("positionCause", PositionCause.EXPIRY)
+                        .with("change", position.negate())
+                        .with("position", 0));
     }
 
     void mergePool() {
         market.ledger.move(market.ledger.balance(pool), pool, commonPool, cause.as(TransferKind.POOL_MERGE));
-    }
-
-    private void begin(long mark, Long rate, BigInteger fundingPerLot) {
-        contract.mark = mark;
-        contract.lastCycleNs = market.nowNs;
-        market.tell(event("MarkSet")
-                .with("price", mark)
-                .with("markKind", kind)
-                .with("rate", rate)
-                .with("fundingPerLot", fundingPerLot));
     }
 
     private Fields event(String message) {
@@ -92,14 +127,22 @@ final class ReferenceCycle {
         return amounts.values().stream().reduce(ZERO, BigInteger::add);
     }
 
-    /** Collects and distributes. */
-    private void settle(BigInteger fundingPerLot) {
+    private BigInteger fundingOwed(int account, Fields payment) {
+        BigInteger lots = contract.position(account).quantity().divide(big(instrument.lot));
+        return lots.multiply(payment.wide("fundingPerLot"))
+                .add(share(lots, payment.number("fundingFraction", 0), ReferenceFunding.BILLION, RoundingMode.CEILING));
+    }
+
+    /** Sets the mark price, collects and distributes. */
+    private void settle(long mark, Fields payment) {
+        contract.mark = mark;
+        contract.changedNs = market.nowNs;
+        market.tell(event("MarkSet").with("price", mark).with("markKind", kind).withAll(payment));
         Set<Integer> accounts = market.funds.accountsIn(instrument);
         Map<Integer, BigInteger> losses = new TreeMap<>();
         Map<Integer, BigInteger> gains = new TreeMap<>();
         for (int account : accounts) {
-            BigInteger lots = contract.position(account).quantity().divide(big(instrument.lot));
-            BigInteger due = contract.unsettled(account, contract.mark).subtract(lots.multiply(fundingPerLot));
+            BigInteger due = contract.unsettled(account, contract.mark).subtract(fundingOwed(account, payment));
             (due.signum() < 0 ? losses : gains).put(account, due.abs());
         }
         Map.copyOf(contract.positions)
@@ -116,6 +159,9 @@ final class ReferenceCycle {
             }
             market.ledger.move(paid, cash(account), settlement, cause);
             tellIfShort("LossUnpaid", account, due, paid);
+            if (market.isFair() && !paid.equals(due)) {
+                market.debts.add(instrument, account, due.subtract(paid));
+            }
         });
         BigInteger allGains = sum(gains);
         BigInteger collected = market.ledger.balance(settlement);

@@ -55,8 +55,12 @@ record ReferenceDefinitions(ReferenceMarket market) {
         ReferenceContract contract = new ReferenceContract(
                 command, decimals(command.id("quoteAssetId")), isSpot ? decimals(command.id("baseAssetId")) : 0);
         checkUnits(contract, listing);
-        list(listing, command).contract = contract;
+        ReferenceInstrument instrument = list(listing, command);
+        instrument.contract = contract;
         market.tell(contract.shownIn("ClearingSet"));
+        if (!isSpot && market.isFair()) {
+            new ReferenceSettlementTerms(market).begin(instrument);
+        }
     }
 
     static void checkFees(Fields terms) {

@@ -89,21 +89,38 @@ public final class ReferenceExchange {
     }
 
     private void upgrade(int version) {
-        if (version < 4 || market.keepsCover()) {
-            market.rulesVersion = Math.max(market.rulesVersion, version);
-            return;
+        boolean wasFair = market.isFair();
+        boolean bringsCover = version >= 4 && !market.keepsCover();
+        if (bringsCover) {
+            beginTransaction(false);
         }
-        beginTransaction(false);
-        market.rulesVersion = version;
-        market.instruments.values().forEach(market.schedules::tellNext);
-        expireDueOrders(false);
-        market.marks.upgrade();
-        new ReferenceSettling(market, false).settle();
+        market.rulesVersion = Math.max(market.rulesVersion, version);
+        if (bringsCover) {
+            market.instruments.values().forEach(market.schedules::tellNext);
+            expireDueOrders(false);
+            market.marks.upgrade();
+        }
+        if (!wasFair) {
+            market.noteIf(
+                    market.budget.eventsOf(
+                                    () -> market.instruments.values().forEach(each -> each.protection.anchor(market)))
+                            > 0,
+                    RareCase.UPGRADE_ANCHORS_BANDS);
+        }
+        if (bringsCover) {
+            new ReferenceSettling(market, false).settle();
+            endTransaction();
+        }
+    }
+
+    private void endTransaction() {
+        market.debts.collect();
+        market.funding.publishForecasts();
     }
 
     private void beginTransaction(boolean statesTime) {
         if (statesTime || !market.terms.flowClock()) {
-            market.marks.pass(clockNs - market.nowNs);
+            market.funding.pass(clockNs - market.nowNs);
             market.nowNs = clockNs;
         }
         market.limits.beginTransaction();
@@ -121,7 +138,10 @@ public final class ReferenceExchange {
         boolean isNoRow = request instanceof Request.Command command
                 && NO_ROWS.contains(command.fields().message());
         if (!market.terms.flowClock() || statesTime && !isNoRow) {
-            market.marks.takeTimedMarks();
+            market.marks.takeDue();
+        }
+        if (!byTimer) {
+            market.debts.collect();
         }
         try {
             apply(request);
@@ -137,6 +157,7 @@ public final class ReferenceExchange {
         } else {
             new ReferenceSettling(market, false).settle();
         }
+        endTransaction();
     }
 
     private void expireDueOrders(boolean byTimer) {

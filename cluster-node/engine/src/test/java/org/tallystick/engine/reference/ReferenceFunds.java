@@ -23,6 +23,7 @@ record ReferenceFunds(ReferenceMarket market) {
     static boolean standsToCount(ReferenceOrder order) {
         return order.standing != Standing.SLEEPING
                 && order.standing != Standing.ELECTED
+                && order.standing != Standing.AT_BAND
                 && order.standing != Standing.HELD;
     }
 
@@ -103,6 +104,11 @@ record ReferenceFunds(ReferenceMarket market) {
         }
         refuseIf(instrument.isDerivative() && instrument.contract.mark == null, RejectReason.NO_REFERENCE_PRICE);
         boolean lacksLimit = order.limit() == null && !isSpotSell(order);
+        if (lacksLimit && order.isForOneAuction() && order.isReduceOnly() && market.isFair()) {
+            cut(order, replaced == null);
+            market.note(RareCase.MARKET_EXIT_FOR_AUCTION);
+            return;
+        }
         refuseIf(lacksLimit && (order.is(OrdType.PEGGED) || order.isForOneAuction()), RejectReason.PRICE_MISSING);
         boolean needsCover = market.keepsCover() && instrument.isDerivative();
         if (needsCover && replaced != null && market.noteIf(isHarmless(order, replaced), RareCase.HARMLESS_REPLACE)) {
@@ -133,6 +139,10 @@ record ReferenceFunds(ReferenceMarket market) {
         } else if (replaced == null || needsCover || !isNoDearer(order, replaced, others)) {
             checkMoney(order, others);
         }
+        boolean raisesHold = holdOf(order).compareTo(replaced == null ? ZERO : replaced.held) > 0;
+        refuseIf(
+                market.noteIf(raisesHold && marginsWith(order, others).isLocked(), RareCase.LOCKED_SPOT_ORDER),
+                RejectReason.STALE_PRICE);
     }
 
     private boolean isHarmless(ReferenceOrder order, ReferenceOrder replaced) {
@@ -145,7 +155,8 @@ record ReferenceFunds(ReferenceMarket market) {
     private void checkExposure(ReferenceOrder order, ReferenceOrder replaced, List<ReferenceOrder> others) {
         ReferenceInstrument derivative = market.instrumentOf(order);
         ReferenceMargins after = marginsWith(order, others);
-        if (derivative.contract.safeguards.isStale(market.nowNs)) {
+        if (derivative.contract.safeguards.isStale(market.nowNs)
+                || market.noteIf(after.isLocked(), RareCase.LOCKED_BY_OTHER_DERIVATIVE)) {
             refuseIf(!after.fits(order), RejectReason.STALE_PRICE);
             market.note(RareCase.FITS_WHILE_STALE);
         }
@@ -162,6 +173,11 @@ record ReferenceFunds(ReferenceMarket market) {
 
     private void cut(ReferenceOrder order, boolean mayBeCut) {
         BigInteger opposed = market.reduceOnly.opposed(order);
+        if (market.reduceOnly.mayPrecedePosition(order)) {
+            opposed = market.noteIf(opposed.signum() <= 0, RareCase.STOP_PRECEDES_POSITION)
+                    ? big(order.open)
+                    : market.reduceOnly.opposedAfterEntries(order);
+        }
         refuseIf(opposed.signum() <= 0, RejectReason.NOT_REDUCING);
         if (opposed.compareTo(big(order.open)) < 0) {
             refuseIf(!mayBeCut, RejectReason.NOT_REDUCING);
@@ -196,6 +212,9 @@ record ReferenceFunds(ReferenceMarket market) {
                     .with("shortfall", shortfall.min(ReferenceContract.GREATEST));
             throw new ReferenceChecks.FailedCheck(RejectReason.INSUFFICIENT_FUNDS, null, refusal);
         }
+        refuseIf(
+                market.noteIf(margins.spendsLockedCash(order), RareCase.LOCKED_EXIT_TOO_DEAR),
+                RejectReason.STALE_PRICE);
     }
 
     private void takeWorstLimit(ReferenceOrder order, long bestPrice, List<ReferenceOrder> others) {
@@ -205,7 +224,8 @@ record ReferenceFunds(ReferenceMarket market) {
         order.price = market.instrumentOf(order).furthestPrice(order.isBuy(), price -> {
             trial.price = price;
             ReferenceMargins margins = marginsWith(trial, others);
-            return margins.available().signum() >= 0 || passesAsReducing(trial, margins);
+            return (margins.available().signum() >= 0 || passesAsReducing(trial, margins))
+                    && !market.noteIf(margins.spendsLockedCash(trial), RareCase.LOCK_LIMITS_MARKET_ORDER);
         });
         market.note(RareCase.MARKET_ORDER_GOT_LIMIT);
     }
@@ -213,11 +233,35 @@ record ReferenceFunds(ReferenceMarket market) {
     /** An elected order is about to count. Cancels it and returns true if it fails. */
     boolean cancelIfUnfunded(ReferenceOrder order) {
         ReferenceOrder active = order.copy();
+        if (market.noteIf(cancelIfFails(order, active), RareCase.ELECTED_ORDER_FAILED)) {
+            return true;
+        }
+        order.open = active.open;
+        order.price = active.price;
+        return false;
+    }
+
+    /** The same before a fill in an uncross, for an order that has waited without counting. */
+    boolean cancelIfUnfunded(ReferenceOrder order, long price, long quantity) {
+        if (market.instrumentOf(order).contract == null || counts(order)) {
+            return false;
+        }
+        ReferenceOrder fill = order.copy();
+        fill.price = price;
+        fill.open = quantity;
+        market.note(
+                market.instrumentOf(order).isDerivative()
+                        ? RareCase.AUCTION_FILL_CHECKED
+                        : RareCase.SPOT_AUCTION_FILL_CHECKED);
+        return market.noteIf(cancelIfFails(order, fill), RareCase.AUCTION_FILL_FAILED);
+    }
+
+    private boolean cancelIfFails(ReferenceOrder order, ReferenceOrder active) {
         active.standing = Standing.ACTIVE;
         try {
             check(active, null, List.of());
         } catch (ReferenceChecks.FailedCheck failed) {
-            market.note(RareCase.ELECTED_ORDER_FAILED);
+
             market.cancel(
                     order,
                     switch (failed.reason) {
@@ -227,8 +271,7 @@ record ReferenceFunds(ReferenceMarket market) {
                     });
             return true;
         }
-        order.open = active.open;
-        order.price = active.price;
+
         return false;
     }
 }

@@ -191,6 +191,23 @@ final class ReferenceInstrument {
         return those(stops, stop -> stop.isOnMark() == onMark);
     }
 
+    /** Lets stops keep their present sequence even if their stop prices become equal. */
+    void fixSequence() {
+        outside.sort(Comparator.comparing(placed()::indexOf));
+    }
+
+    /** The triggered orders that can execute, in their sequence. */
+    List<ReferenceOrder> executable() {
+        List<ReferenceOrder> orders = new ArrayList<>();
+        for (boolean buy : List.of(true, false)) {
+            orders.addAll(those(
+                    queue(Standing.AT_BAND, buy),
+                    stop -> bestAgainst(buy) != null && protection.letsThrough(bestAgainst(buy).price)));
+        }
+        orders.addAll(queue(Standing.ELECTED));
+        return orders;
+    }
+
     /** One side as an uncross allocates it: market orders, then limits. */
     List<ReferenceOrder> inAuction(boolean buy) {
         List<ReferenceOrder> orders = queue(Standing.IN_AUCTION, buy);
@@ -208,6 +225,8 @@ final class ReferenceInstrument {
         }
         orders.addAll(queue(Standing.IN_AUCTION, true));
         orders.addAll(queue(Standing.IN_AUCTION, false));
+        orders.addAll(queue(Standing.AT_BAND, true));
+        orders.addAll(queue(Standing.AT_BAND, false));
         orders.addAll(stops(true));
         return orders;
     }

@@ -4,6 +4,7 @@ import static org.tallystick.engine.reference.StatedTerm.BRACKET_ORDER_ID;
 import static org.tallystick.engine.reference.StatedTerm.OCO_ORDER_ID;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
@@ -78,6 +79,16 @@ final class ReferenceLinks {
         }
         market.cancel(goes, CancelReason.OCO);
         return true;
+    }
+
+    /** Before the exchange cancels an order: unlinks its partner, if that is untriggered and may stay. Returns whether it did. */
+    boolean releaseStop(ReferenceOrder goes, Predicate<ReferenceOrder> mayStay) {
+        ReferenceOrder partner = linked(goes, OCO_ORDER_ID);
+        boolean stays = partner != null && partner.standing == Standing.SLEEPING && mayStay.test(partner);
+        if (stays) {
+            unlink(partner);
+        }
+        return stays;
     }
 
     void traded(ReferenceOrder order, long quantity) {

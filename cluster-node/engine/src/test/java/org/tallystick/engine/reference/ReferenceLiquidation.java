@@ -11,6 +11,8 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.OrdType;
@@ -22,7 +24,7 @@ import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.reference.ReferenceLedger.Cause;
 import org.tallystick.engine.reference.ReferenceLedger.Place;
 
-/** Steps 3 to 6 of one settlement cycle: section 8 of {@code docs/reference/clearing.md}. */
+/** Steps 3 to 7 of one settlement cycle: section 8 of {@code docs/reference/clearing.md}. */
 final class ReferenceLiquidation {
     private final ReferenceMarket market;
     private final ReferenceInstrument instrument;
@@ -30,6 +32,7 @@ final class ReferenceLiquidation {
     private final ReferenceSafeguards safeguards;
     private final Place pool;
     private final Place commonPool;
+    private final Map<Integer, BigInteger> deposits = new TreeMap<>();
     private BigInteger charges = ZERO;
 
     ReferenceLiquidation(ReferenceMarket market, ReferenceInstrument instrument) {
@@ -61,6 +64,7 @@ final class ReferenceLiquidation {
             tradeForHouse(worsened(
                     share(instrument.ticksOf(contract.mark), contract.houseRangePpm(), MILLION, RoundingMode.DOWN)));
         }
+        refund();
     }
 
     private BigInteger quantity(int account) {
@@ -76,7 +80,42 @@ final class ReferenceLiquidation {
     }
 
     private void cancelOrdersOf(List<Integer> accounts, CancelReason reason) {
-        market.cancelAll(those(instrument.live, order -> accounts.contains(order.request.accountId())), reason);
+        boolean isDeleveraging = reason == CancelReason.DELEVERAGED;
+        cancel(
+                those(
+                        instrument.live,
+                        order -> accounts.contains(order.request.accountId())
+                                && !market.noteIf(
+                                        protects(order) && (isDeleveraging || !market.funds.counts(order)),
+                                        isDeleveraging
+                                                ? RareCase.EXIT_SURVIVES_DELEVERAGING
+                                                : RareCase.STOP_SURVIVES_LIQUIDATION)),
+                reason);
+        if (market.isFair() && !accounts.isEmpty()) {
+            market.reduceOnly.followAll(RareCase.FOLLOWS_POSITION);
+            cancel(
+                    those(
+                            instrument.live,
+                            order -> accounts.contains(order.request.accountId())
+                                    && market.funds.counts(order)
+                                    && !margins(order.request.accountId()).isCovered()),
+                    reason);
+        }
+    }
+
+    private boolean protects(ReferenceOrder order) {
+        return market.isFair()
+                && order.isReduceOnly()
+                && market.reduceOnly.opposed(order).signum() > 0;
+    }
+
+    private void cancel(List<ReferenceOrder> orders, CancelReason reason) {
+        for (ReferenceOrder order : ReferenceMarket.byAccount(orders)) {
+            if (order.open > 0) {
+                market.noteIf(market.links.releaseStop(order, this::protects), RareCase.STOP_OUTLIVES_PARTNER_IN_CYCLE);
+                market.cancel(order, reason);
+            }
+        }
     }
 
     private boolean liquidate(int account) {
@@ -105,7 +144,9 @@ final class ReferenceLiquidation {
             charge = due.min(margins.spare(instrument).max(ZERO));
             market.noteIf(!closed.equals(quantity(account)), RareCase.LIQUIDATED_IN_PART);
             market.noteIf(!charge.equals(due), RareCase.CHARGE_CUT);
-            event = event.with("closed", closed).with("charge", charge).with("sessionId", sessionOf(account));
+            event = event.with("closed", closed)
+                    .with("charge", charge)
+                    .with("sessionId", market.clearing.sessionOf(contract, account));
         }
         moveToHouse(event, closed, PositionCause.CLOSE_OUT);
         market.ledger.move(
@@ -114,7 +155,34 @@ final class ReferenceLiquidation {
                 pool,
                 new Cause(TransferKind.CLOSE_OUT, instrument.id, null));
         charges = charges.add(charge);
+        if (hasFee()) {
+            BigInteger fee = share(
+                    contract.value(closed.abs(), contract.mark),
+                    contract.settlementTerms.number(ReferenceSettlementTerms.FEE),
+                    MILLION,
+                    RoundingMode.UP);
+            deposits.put(account, charge.subtract(fee).max(ZERO));
+        }
+        market.noteIf(market.isFair() && !hasFee(), RareCase.LIQUIDATED_ON_OLD_TERMS);
         return true;
+    }
+
+    private boolean hasFee() {
+        return contract.settlementTerms.has(ReferenceSettlementTerms.FEE);
+    }
+
+    private void refund() {
+        BigInteger all = deposits.values().stream().reduce(ZERO, BigInteger::add);
+        BigInteger left =
+                all.add(contract.unsettled(VenueAccess.HOUSE, contract.mark).min(ZERO));
+        if (left.signum() > 0) {
+            market.noteIf(deposits.size() > 1 && !left.equals(all), RareCase.CLOSING_COST_SHARED);
+            deposits.forEach((account, deposit) -> market.ledger.move(
+                    deposit.multiply(left).divide(all),
+                    pool,
+                    Place.cash(contract.quoteAssetId, account),
+                    new Cause(TransferKind.REFUND, instrument.id, null)));
+        }
     }
 
     /** Each further lot frees more margin than it costs, so halving finds the fewest. */
@@ -135,20 +203,12 @@ final class ReferenceLiquidation {
         return enough.multiply(lot);
     }
 
-    private int sessionOf(int account) {
-        market.noteIf(!contract.lastSessions.containsKey(account), RareCase.REPORT_TO_HIGHEST_SESSION);
-        return contract.lastSessions.getOrDefault(
-                account,
-                VenueAccess.sessionOf(account) == VenueAccess.TRADER
-                        ? VenueAccess.SESSIONS
-                        : VenueAccess.sessionOf(account));
-    }
-
     /** The event has the account, the price and the session to report to. */
     private void moveToHouse(Fields event, BigInteger closed, PositionCause cause) {
         int account = event.id("accountId");
         Fields why = event.as("PositionChanged", "price").with("positionCause", cause);
         market.tell(event);
+        market.reduceOnly.note(instrument.id, account);
         market.clearing.changePosition(instrument, account, closed.negate(), why);
         market.clearing.changePosition(instrument, VenueAccess.HOUSE, closed, why);
         if (event.has("sessionId")) {
@@ -186,7 +246,7 @@ final class ReferenceLiquidation {
             market.tell(event("MarginCalled", margins.accountId())
                     .with("available", margins.available())
                     .with("orders", lost.size()));
-            market.cancelAll(lost, CancelReason.INSUFFICIENT_FUNDS);
+            cancel(lost, CancelReason.INSUFFICIENT_FUNDS);
         }
     }
 
@@ -255,7 +315,7 @@ final class ReferenceLiquidation {
                             .with("position", quantity(account))
                             .with("closed", closed)
                             .with("spare", margins(account).spare(instrument))
-                            .with("sessionId", sessionOf(account)),
+                            .with("sessionId", market.clearing.sessionOf(contract, account)),
                     closed,
                     PositionCause.DELEVERAGING);
             deleveraged.add(account);
@@ -276,10 +336,28 @@ final class ReferenceLiquidation {
         if (instrument.phase != TradingPhase.CONTINUOUS || instrument.dueOrdersLeft) {
             return;
         }
+        boolean buys = quantity(VenueAccess.HOUSE).signum() < 0;
+        BigInteger resultAtLimit = contract.unsettled(VenueAccess.HOUSE, limit);
+        market.budget.beginLiquidation();
+        boolean hasMet = sendOrder(limit, quantity(VenueAccess.HOUSE).abs());
+        while (hasFee() && hasMet && instrument.bestAgainst(buys) != null && market.budget.mayLiquidate()) {
+            long price = instrument.bestAgainst(buys).price;
+            BigInteger savings = contract.unsettled(VenueAccess.HOUSE, limit).subtract(resultAtLimit);
+            BigInteger costOfLot = contract.value(big(instrument.lot), buys ? price - limit : limit - price);
+            BigInteger size = costOfLot.signum() > 0
+                    ? savings.divide(costOfLot)
+                            .multiply(big(instrument.lot))
+                            .min(quantity(VenueAccess.HOUSE).abs())
+                    : ZERO;
+            hasMet = market.noteIf(size.signum() > 0, RareCase.SAVINGS_PAY_FURTHER_ORDER) && sendOrder(price, size);
+        }
+    }
+
+    /** Returns whether the order has met a resting one. */
+    private boolean sendOrder(long limit, BigInteger size) {
         BigInteger position = quantity(VenueAccess.HOUSE);
-        long quantity = position.abs()
-                .min(big(Long.MAX_VALUE - Long.MAX_VALUE % instrument.lot))
-                .longValueExact();
+        long quantity =
+                size.min(big(Long.MAX_VALUE - Long.MAX_VALUE % instrument.lot)).longValueExact();
         long id = ++market.lastOrderId;
         ReferenceOrder order = new ReferenceOrder(
                 id,
@@ -297,7 +375,8 @@ final class ReferenceLiquidation {
                         StatedTerms.NONE));
         market.add(order);
         market.events.add(new Event.Accepted(order.state()));
-        market.trading.place(order);
+        long met = market.trading.place(order);
         market.noteIf(order.filled > 0, RareCase.HOUSE_TRADED);
+        return met > 0;
     }
 }

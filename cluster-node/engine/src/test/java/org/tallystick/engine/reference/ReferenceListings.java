@@ -12,6 +12,7 @@ import java.util.function.IntPredicate;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.MarkKind;
+import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.codecs.types.RejectReason;
 
 /** Delistings, and the ids and symbols that instruments and assets may take, by {@code docs/operating/changes.md}. */
@@ -117,7 +118,7 @@ final class ReferenceListings {
         Long price = null;
         if (command.has("price")) {
             blameIf(!expires, RejectReason.FIELD_NOT_ALLOWED, "price");
-            price = ReferenceMarks.price(instrument, command);
+            price = market.marks.guardedPrice(instrument, OutsidePrice.FINAL, command);
             market.noteIf(instrument.contract.hasOpenPositions(), RareCase.DELISTED_WITH_POSITIONS);
         } else if (expires) {
             blameIf(instrument.contract.hasOpenPositions(), RejectReason.OPEN_POSITIONS, "price");

@@ -8,6 +8,8 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
+import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.engine.reference.ReferenceLedger.Place;
 
 /**
@@ -21,12 +23,14 @@ record ReferenceMargins(ReferenceMarket market, int accountId, int assetId, List
         return new ReferenceMargins(market, accountId, assetId, market.funds.countedOrders(accountId));
     }
 
-    private BigInteger overDerivatives(Function<ReferenceInstrument, BigInteger> figure) {
+    private Stream<ReferenceInstrument> derivatives() {
         return market.instruments.values().stream()
                 .filter(each ->
-                        each.isDerivative() && each.contract.quoteAssetId == assetId && each.contract.mark != null)
-                .map(figure)
-                .reduce(ZERO, BigInteger::add);
+                        each.isDerivative() && each.contract.quoteAssetId == assetId && each.contract.mark != null);
+    }
+
+    private BigInteger overDerivatives(Function<ReferenceInstrument, BigInteger> figure) {
+        return derivatives().map(figure).reduce(ZERO, BigInteger::add);
     }
 
     private static BigInteger overOrders(List<ReferenceOrder> some, Function<ReferenceOrder, BigInteger> figure) {
@@ -151,6 +155,52 @@ record ReferenceMargins(ReferenceMarket market, int accountId, int assetId, List
 
     BigInteger spare(ReferenceInstrument derivative) {
         return cash().subtract(overDerivatives(each -> each.id == derivative.id ? ZERO : stress(each)));
+    }
+
+    boolean hasNothing() {
+        return balance().signum() == 0
+                && derivatives().noneMatch(each -> market.funds.accountsIn(each).contains(accountId));
+    }
+
+    boolean isLocked() {
+        return market.isFair()
+                && derivatives()
+                        .anyMatch(
+                                each -> quantity(each).signum() != 0 && each.contract.safeguards.isStale(market.nowNs));
+    }
+
+    /** Whether the account is locked, and closing the position at the limit of an order that fits would cost more than its share. */
+    boolean spendsLockedCash(ReferenceOrder order) {
+        ReferenceInstrument instrument = market.instrumentOf(order);
+        if (!instrument.isDerivative() || !isLocked()) {
+            return false;
+        }
+        BigInteger share = cash().subtract(unsettledLosses())
+                .max(ZERO)
+                .multiply(maintenance(instrument))
+                .divide(overDerivatives(this::maintenance));
+        return loss(order, quantity(instrument).abs()).compareTo(share) > 0;
+    }
+
+    /** The most that doubtful prices let it withdraw or transfer. */
+    BigInteger withdrawable() {
+        return isLocked()
+                ? ZERO
+                : available().subtract(overDerivatives(this::lossAtQuote)).max(ZERO);
+    }
+
+    private BigInteger lossAtQuote(ReferenceInstrument derivative) {
+        ReferenceContract contract = derivative.contract;
+        BigInteger quantity = quantity(derivative);
+        ReferenceOrder quote = derivative.bestAgainst(quantity.signum() > 0);
+        if (contract.kind == ClearingKind.PERPETUAL
+                || derivative.isCall()
+                || quote == null
+                || contract.safeguards.limitedToBand(quote.price) == quote.price) {
+            return ZERO;
+        }
+        BigInteger most = contract.value(quantity.abs(), contract.safeguards.inWholeTicks(contract.mark, 1, 10));
+        return contract.value(quantity, contract.mark - quote.price).max(ZERO).min(most);
     }
 
     /** Whether one of the orders fits the position: step 6 of section 5. */

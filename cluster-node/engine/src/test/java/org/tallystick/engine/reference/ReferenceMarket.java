@@ -36,6 +36,8 @@ final class ReferenceMarket {
     final ReferenceFunds funds = new ReferenceFunds(this);
     final ReferenceClearing clearing = new ReferenceClearing(this);
     final ReferenceMarks marks = new ReferenceMarks(this);
+    final ReferenceFunding funding = new ReferenceFunding(this);
+    final ReferenceDebts debts = new ReferenceDebts(this);
     final ReferencePayments payments = new ReferencePayments(this);
     final ReferenceReduceOnly reduceOnly = new ReferenceReduceOnly(this);
     final ReferenceListings listings = new ReferenceListings(this);
@@ -123,6 +125,11 @@ final class ReferenceMarket {
     /** Whether version 4 of the rules applies. */
     boolean keepsCover() {
         return rulesVersion >= 4;
+    }
+
+    /** Whether version 5 does. */
+    boolean isFair() {
+        return rulesVersion >= 5;
     }
 
     boolean isOverdue(ReferenceOrder order) {

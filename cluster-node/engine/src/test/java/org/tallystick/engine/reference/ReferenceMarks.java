@@ -1,11 +1,8 @@
 package org.tallystick.engine.reference;
 
-import static java.math.BigInteger.ZERO;
 import static org.tallystick.engine.reference.ReferenceChecks.blameIf;
 import static org.tallystick.engine.reference.ReferenceChecks.refuseIf;
-import static org.tallystick.engine.reference.ReferenceContract.big;
 
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -18,29 +15,20 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * Mark prices, index prices, funding and final prices: what starts a settlement cycle, by sections 7 and 8 of
+ * Mark prices, index prices and final prices: what starts a settlement cycle, by sections 7 and 8 of
  * {@code docs/reference/clearing.md}.
  */
 record ReferenceMarks(ReferenceMarket market) {
-    private static final long WHOLE_RATE = 1_000_000_000;
+
     private static final long MILLISECOND_NS = 1_000_000;
 
-    /** So many nanoseconds have passed since the last transaction. */
-    void pass(long timeNs) {
-        for (ReferenceInstrument instrument : market.instruments.values()) {
-            ReferenceContract contract = instrument.contract;
-            if (contract != null && contract.index != null && instrument.phase == TradingPhase.CONTINUOUS) {
-                contract.difference = contract.difference.add(
-                        big(contract.mark - contract.index).multiply(big(timeNs)));
-                if (market.keepsCover()) {
-                    contract.tradedDifference = contract.tradedDifference.add(
-                            big(contract.mark - contract.safeguards.anchor).multiply(big(timeNs)));
-                }
-            }
-        }
+    void takeDue() {
+        long before = market.budget.events();
+        market.funding.payDue(before);
+        takeTimedMarks(before);
     }
 
-    void takeTimedMarks() {
+    private void takeTimedMarks(long before) {
         List<ReferenceInstrument> due = new ArrayList<>(market.instruments.values());
         due.removeIf(instrument -> instrument.contract == null
                 || !instrument.contract.terms.has("markIntervalMs")
@@ -49,14 +37,13 @@ record ReferenceMarks(ReferenceMarket market) {
         if (market.budget.applies()) {
             due.sort(Comparator.comparing(instrument -> -lateNs(instrument)));
         }
-        long before = market.budget.events();
         for (ReferenceInstrument instrument : due) {
             boolean hasBudget = market.budget.mayTakeDue() && market.budget.isWithinStep(before);
             if (instrument.phase == TradingPhase.CONTINUOUS
                     && !market.isBehind(instrument)
                     && !market.noteIf(!hasBudget, RareCase.TIMED_MARK_WAITS)) {
-                market.budget.takeDue(() -> new ReferenceCycle(market, instrument, MarkKind.TIMED)
-                        .run(computedMark(instrument), null, ZERO));
+                market.budget.takeDue(
+                        () -> new ReferenceCycle(market, instrument, MarkKind.TIMED).run(computedMark(instrument)));
                 if (instrument.isCall()) {
                     new ReferenceSettling(market, false).settle();
                 }
@@ -82,7 +69,7 @@ record ReferenceMarks(ReferenceMarket market) {
         return limited;
     }
 
-    private ReferenceInstrument derivative(Fields command, boolean mustBePerpetual) {
+    ReferenceInstrument derivative(Fields command, boolean mustBePerpetual) {
         ReferenceInstrument instrument = ReferenceChecks.instrument(market, command);
         blameIf(
                 !instrument.isDerivative() || mustBePerpetual && instrument.contract.kind != ClearingKind.PERPETUAL,
@@ -91,7 +78,7 @@ record ReferenceMarks(ReferenceMarket market) {
         return instrument;
     }
 
-    static long price(ReferenceInstrument instrument, Fields command) {
+    private static long price(ReferenceInstrument instrument, Fields command) {
         long price = command.number("price");
         blameIf(price <= 0, RejectReason.PRICE_NOT_POSITIVE, "price");
         blameIf(price % instrument.tick != 0, RejectReason.PRICE_OFF_TICK, "price", instrument.tick);
@@ -104,25 +91,33 @@ record ReferenceMarks(ReferenceMarket market) {
             refuseIf(
                     !market.keepsCover() && instrument.contract.mark != null && instrument.isCall(),
                     RejectReason.NOT_ALLOWED_IN_PHASE);
-            guardAndApply(instrument, OutsidePrice.MARK, price(instrument, command));
+            guardAndApply(instrument, OutsidePrice.MARK, command);
         } else {
             refuseIf(instrument.phase != TradingPhase.CONTINUOUS, RejectReason.NOT_ALLOWED_IN_PHASE);
             refuseIf(instrument.contract.mark == null, RejectReason.NO_REFERENCE_PRICE);
             refuseIf(market.isBehind(instrument), RejectReason.WORK_PENDING);
-            new ReferenceCycle(market, instrument, MarkKind.COMPUTED).run(computedMark(instrument), null, ZERO);
+            new ReferenceCycle(market, instrument, MarkKind.COMPUTED).run(computedMark(instrument));
         }
     }
 
     void index(Fields command) {
         ReferenceInstrument instrument = derivative(command, !market.keepsCover());
         refuseIf(instrument.contract.mark == null, RejectReason.NO_REFERENCE_PRICE);
-        guardAndApply(instrument, OutsidePrice.INDEX, price(instrument, command));
+        guardAndApply(instrument, OutsidePrice.INDEX, command);
     }
 
-    private void guardAndApply(ReferenceInstrument instrument, OutsidePrice kind, long price) {
+    private void guardAndApply(ReferenceInstrument instrument, OutsidePrice kind, Fields command) {
+        apply(instrument, kind, guardedPrice(instrument, kind, command));
+    }
+
+    /** The price of a command, unless the guard holds it. */
+    long guardedPrice(ReferenceInstrument instrument, OutsidePrice kind, Fields command) {
         ReferenceSafeguards safeguards = instrument.contract.safeguards;
-        long allowed = safeguards.limitedToGuard(price, safeguards.anchor);
-        if (allowed != price) {
+        long price = price(instrument, command);
+        long compared = safeguards.anchorOf(kind, price);
+        long allowed = safeguards.limitedToGuard(compared, safeguards.anchor);
+        boolean jumps = allowed != compared && (kind != OutsidePrice.FINAL || market.isFair());
+        if (jumps) {
             safeguards.heldPrice = price;
             safeguards.heldKind = kind;
             market.tell(Fields.of("PriceHeld")
@@ -131,27 +126,37 @@ record ReferenceMarks(ReferenceMarket market) {
                     .with("anchorPrice", safeguards.anchor)
                     .with("heldKind", kind));
         }
-        blameIf(allowed != price, RejectReason.PRICE_JUMP, "price", allowed);
-        apply(instrument, kind, price);
+        blameIf(jumps, RejectReason.PRICE_JUMP, "price", allowed);
+        return price;
     }
 
     private void apply(ReferenceInstrument instrument, OutsidePrice kind, long price) {
         ReferenceContract contract = instrument.contract;
-        if (market.keepsCover()) {
-            contract.safeguards.anchor(price, market.nowNs);
-        }
-        if (kind == OutsidePrice.MARK) {
-            new ReferenceCycle(market, instrument, MarkKind.GIVEN).run(price, null, ZERO);
+        if (kind == OutsidePrice.FINAL) {
+            new ReferenceCycle(market, instrument, MarkKind.FINAL).expire(price);
             return;
         }
-        if (contract.index == null) {
-            contract.periodStartNs = market.nowNs;
+        if (market.keepsCover()) {
+            contract.safeguards.anchor(contract.safeguards.anchorOf(kind, price), market.nowNs);
+            market.noteIf(contract.safeguards.anchor != price, RareCase.ANCHOR_WITH_BASIS);
         }
+        if (kind == OutsidePrice.MARK) {
+            instrument.protection.followAnchor(market);
+            new ReferenceCycle(market, instrument, MarkKind.GIVEN).run(price);
+            return;
+        }
+        boolean isFirst = contract.index == null;
         contract.index = price;
+        contract.changedNs = market.nowNs;
+        if (isFirst) {
+            contract.periodStartNs = market.nowNs;
+            market.funding.schedule(contract);
+        }
         market.tell(Fields.of("IndexSet").with("instrumentId", instrument.id).with("price", price));
+        instrument.protection.followAnchor(market);
         long mark = contract.safeguards.limitedToBand(contract.mark);
         if (mark != contract.mark) {
-            new ReferenceCycle(market, instrument, MarkKind.INDEX).run(mark, null, ZERO);
+            new ReferenceCycle(market, instrument, MarkKind.INDEX).run(mark);
         }
     }
 
@@ -162,7 +167,8 @@ record ReferenceMarks(ReferenceMarket market) {
         long price = price(instrument, command);
         long allowed = safeguards.limitedToGuard(price, safeguards.heldPrice);
         blameIf(allowed != price, RejectReason.PRICE_JUMP, "price", allowed);
-        market.note(RareCase.PRICE_CONFIRMED);
+        market.note(
+                safeguards.heldKind == OutsidePrice.FINAL ? RareCase.FINAL_PRICE_CONFIRMED : RareCase.PRICE_CONFIRMED);
         apply(instrument, safeguards.heldKind, price);
     }
 
@@ -193,12 +199,13 @@ record ReferenceMarks(ReferenceMarket market) {
         ReferenceContract contract = instrument.contract;
         if (contract.mark != null) {
             new ReferenceCycle(market, instrument, MarkKind.TERMS)
-                    .run(contract.safeguards.limitedToBand(contract.mark), null, ZERO);
+                    .run(contract.safeguards.limitedToBand(contract.mark));
         }
     }
 
     /** The settlement cycles with which version 4 begins: section 13. */
     void upgrade() {
+        market.live.values().forEach(market.reduceOnly::noteAccountOf);
         market.reduceOnly.followAll(RareCase.FOLLOWS_POSITION);
         for (ReferenceInstrument instrument : market.instruments.values()) {
             ReferenceContract contract = instrument.contract;
@@ -213,46 +220,14 @@ record ReferenceMarks(ReferenceMarket market) {
                 market.noteIf(
                         contract.position(VenueAccess.HOUSE).quantity().signum() != 0,
                         RareCase.UPGRADE_WITH_HOUSE_POSITION);
+                market.noteIf(market.isFair() && contract.hasOpenPositions(), RareCase.UPGRADE_SKIPS_VERSION_4);
                 contract.safeguards.anchor(contract.mark, market.nowNs);
-                new ReferenceCycle(market, instrument, MarkKind.UPGRADE).run(contract.mark, null, ZERO);
+                new ReferenceCycle(market, instrument, MarkKind.UPGRADE).run(contract.mark);
             }
         }
     }
 
-    /** The period's sum of mark price less index price, with the part that traders can move limited. */
-    private BigInteger countedDifference(ReferenceContract contract) {
-        if (!market.keepsCover()) {
-            return contract.difference;
-        }
-        BigInteger most = big(contract.safeguards.step() - contract.safeguards.band())
-                .multiply(big(market.nowNs - contract.periodStartNs));
-        BigInteger counted = contract.tradedDifference.min(most).max(most.negate());
-        market.noteIf(!counted.equals(contract.tradedDifference), RareCase.FUNDING_LIMITED);
-        return contract.difference.subtract(contract.tradedDifference).add(counted);
-    }
-
-    void fund(Fields command) {
-        ReferenceInstrument instrument = derivative(command, true);
-        ReferenceContract contract = instrument.contract;
-        Long rate = command.number("rate");
-        refuseIf(!market.keepsCover() && instrument.isCall(), RejectReason.NOT_ALLOWED_IN_PHASE);
-        refuseIf(contract.mark == null || rate == null && contract.index == null, RejectReason.NO_REFERENCE_PRICE);
-        BigInteger lot = big(instrument.lot);
-        BigInteger perLot = rate == null
-                ? contract.value(lot.multiply(countedDifference(contract)), 1)
-                        .divide(big(Math.max(1, market.nowNs - contract.periodStartNs)))
-                : contract.value(lot, contract.mark).multiply(big(rate)).divide(big(WHOLE_RATE));
-        if (rate == null && perLot.signum() != 0) {
-            market.note(RareCase.FUNDING_COMPUTED);
-        }
-        contract.periodStartNs = market.nowNs;
-        contract.difference = ZERO;
-        contract.tradedDifference = ZERO;
-        new ReferenceCycle(market, instrument, MarkKind.FUNDING).run(contract.mark, rate, perLot);
-    }
-
     void expire(Fields command) {
-        ReferenceInstrument instrument = derivative(command, false);
-        new ReferenceCycle(market, instrument, MarkKind.FINAL).expire(price(instrument, command));
+        guardAndApply(derivative(command, false), OutsidePrice.FINAL, command);
     }
 }

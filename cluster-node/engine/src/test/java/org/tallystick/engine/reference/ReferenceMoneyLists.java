@@ -54,6 +54,7 @@ record ReferenceMoneyLists(ReferenceMarket market, int participantId) {
                 entries.add(balance(asset, LedgerAccount.CASH, margins.balance())
                         .with("accountId", account)
                         .with("hold", margins.hold())
+                        .with("debt", market.debts.of(asset, account))
                         .with("margin", margins.margin())
                         .with("available", margins.available()));
             }
@@ -64,7 +65,8 @@ record ReferenceMoneyLists(ReferenceMarket market, int participantId) {
             }
         });
         entries.removeIf(entry ->
-                entry.wide("balance").signum() == 0 && entry.wide("margin").signum() == 0);
+                entry.wide("balance").signum() == 0 && entry.wide("margin").signum() == 0 && !entry.has("debt"));
+        market.noteIf(entries.stream().anyMatch(entry -> entry.has("debt")), RareCase.DEBT_LISTED);
         return entries;
     }
 

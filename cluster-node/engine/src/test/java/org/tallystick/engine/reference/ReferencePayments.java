@@ -152,6 +152,17 @@ final class ReferencePayments {
         RejectReason tooMuch =
                 from.kind() == LedgerAccount.OUTSIDE ? RejectReason.BOUND_REACHED : RejectReason.INSUFFICIENT_FUNDS;
         blameIf(amount.compareTo(most) > 0, tooMuch, "amount", most.longValueExact());
+        if (market.isFair() && from.kind() == LedgerAccount.CASH) {
+            ReferenceMargins margins = ReferenceMargins.of(market, from.accountId(), from.assetId());
+            boolean isInDoubt = market.noteIf(
+                    amount.compareTo(margins.withdrawable()) > 0,
+                    margins.isLocked() ? RareCase.LOCKED_PAYMENT : RareCase.GAIN_NOT_CONFIRMED_BY_QUOTES);
+            blameIf(
+                    isInDoubt,
+                    RejectReason.STALE_PRICE,
+                    "amount",
+                    margins.withdrawable().longValueExact());
+        }
         boolean isOfPool = from.kind() == LedgerAccount.POOL || to.kind() == LedgerAccount.POOL;
         market.ledger.move(
                 amount,

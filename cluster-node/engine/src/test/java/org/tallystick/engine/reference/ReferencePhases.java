@@ -47,6 +47,9 @@ record ReferencePhases(ReferenceMarket market) {
             market.tell(Fields.of("cause").with("phaseReason", reason).with("triggerPrice", triggerPrice));
         }
         instrument.phase = phase;
+        if (instrument.contract != null) {
+            instrument.contract.changedNs = market.nowNs;
+        }
         instrument.touch();
         for (ReferenceOrder order : those(instrument.live, ReferenceOrder::isForOneAuction)) {
             if (order.open == 0 || order.standing == order.standingIn(phase)) {
@@ -57,7 +60,7 @@ record ReferencePhases(ReferenceMarket market) {
                     market.move(order, order.standingIn(phase), RestateReason.ACTIVATED);
                 }
             } else if (phase != TradingPhase.HALTED) {
-                market.cancel(order, CancelReason.AUCTION_REMAINDER);
+                leaveAuction(order);
             }
         }
         if (reason != PhaseReason.PRICE_BAND) {
@@ -65,6 +68,12 @@ record ReferencePhases(ReferenceMarket market) {
         }
         if (phase == TradingPhase.CLOSED || wouldHaveClosed) {
             expireDayOrders(instrument);
+        }
+    }
+
+    private void leaveAuction(ReferenceOrder order) {
+        if (!market.noteIf(market.trading.waitAtBand(order), RareCase.STOP_WAITS_AFTER_AUCTION)) {
+            market.cancel(order, CancelReason.AUCTION_REMAINDER);
         }
     }
 
@@ -169,7 +178,7 @@ record ReferencePhases(ReferenceMarket market) {
         }
         for (ReferenceOrder order : those(instrument.live, ReferenceOrder::isForOneAuction)) {
             if (instrument.uncross == null && order.open > 0 && order.standing != Standing.AWAITING_AUCTION) {
-                market.cancel(order, CancelReason.AUCTION_REMAINDER);
+                leaveAuction(order);
             }
         }
         return auction.rule();
@@ -191,11 +200,15 @@ record ReferencePhases(ReferenceMarket market) {
             if (!market.links.keepApart(sell, buy)
                     && !market.reduceOnly.ends(buy, RareCase.FOLLOWS_IN_AUCTION)
                     && !market.reduceOnly.ends(sell, RareCase.FOLLOWS_IN_AUCTION)) {
-                long quantity = trades++ < market.terms.maxFillsPerCommand() && bySlices
+                long quantity = trades < market.terms.maxFillsPerCommand() && bySlices
                         ? Math.min(buy.displayed(), sell.displayed())
                         : Math.min(buy.open, sell.open);
-                market.trading.trade(buy, sell, price, quantity, AggressorSide.NONE);
-                volume = volume.add(BigInteger.valueOf(quantity));
+                if (!market.funds.cancelIfUnfunded(buy, price, quantity)
+                        && !market.funds.cancelIfUnfunded(sell, price, quantity)) {
+                    market.trading.trade(buy, sell, price, quantity, AggressorSide.NONE);
+                    volume = volume.add(BigInteger.valueOf(quantity));
+                    trades++;
+                }
             }
         }
         if (instrument.uncross == null || trades > 0) {

@@ -21,31 +21,91 @@ final class ReferenceProtection {
 
     Long reference;
     private Long staticReference;
+    private boolean isAnchored;
     private final ReferenceInstrument instrument;
 
     ReferenceProtection(ReferenceInstrument instrument) {
         this.instrument = instrument;
     }
 
-    /** Returns the event. */
-    Fields set(Fields command) {
+    void set(ReferenceMarket market, Fields command) {
         settings = command.renamed(NOTHING.message()).with("instrumentId", null);
         if (settings.equals(NOTHING)) {
             moveBoth(null);
         } else if (reference == null) {
             moveBoth(instrument.lastPriceOnTick());
         }
-        return shownIn("ProtectionSet");
+        announce(market);
     }
 
-    /** Follows a new tick. Returns the event, or null. */
-    Fields roundReferences() {
+    /** Follows a new tick. */
+    void roundReferences(ReferenceMarket market) {
         reference = instrument.listing.nearestPrice(reference);
         staticReference = instrument.listing.nearestPrice(staticReference);
-        return isOn() ? shownIn("ProtectionSet") : null;
+        if (isOn()) {
+            announce(market);
+        }
     }
 
-    void moveBoth(Long price) {
+    private void announce(ReferenceMarket market) {
+        market.tell(shownIn("ProtectionSet"));
+        anchor(market);
+        wakeStops();
+    }
+
+    private boolean mustBeAnchored(ReferenceMarket market) {
+        return market.isFair()
+                && instrument.isDerivative()
+                && instrument.contract.index != null
+                && !instrument.isExpired();
+    }
+
+    /** After new settings, and in the upgrade. */
+    void anchor(ReferenceMarket market) {
+        if (isOn() && mustBeAnchored(market)) {
+            setReferences(market, instrument.contract.safeguards.anchor);
+        }
+    }
+
+    /** The derivative has a new anchor. */
+    void followAnchor(ReferenceMarket market) {
+        Long anchor = instrument.contract.safeguards.anchor;
+        if (market.isFair()
+                && isOn()
+                && !(anchor.equals(reference)
+                        && anchor.equals(staticReference)
+                        && isAnchored == mustBeAnchored(market))) {
+            market.note(RareCase.BANDS_FOLLOW_ANCHOR);
+            setReferences(market, anchor);
+        }
+    }
+
+    void setReferences(ReferenceMarket market, long price) {
+        moveBoth(price);
+        isAnchored = mustBeAnchored(market);
+        market.tell(Fields.of("ReferencePriceSet")
+                .with("instrumentId", instrument.id)
+                .with("price", price)
+                .with("anchored", isAnchored ? 1 : null));
+        wakeStops();
+    }
+
+    private void wakeStops() {
+        if (!instrument.queue(Standing.AT_BAND).isEmpty()) {
+            instrument.touch();
+        }
+    }
+
+    boolean hasBand() {
+        return settings.has("dynamicBand") || settings.has("staticBand");
+    }
+
+    /** Whether an aggressor that meets this best price trades or starts an auction. */
+    boolean letsThrough(long price) {
+        return !hasBand() || settings.has("auctionSeconds") || bands(price, 1).has(price);
+    }
+
+    private void moveBoth(Long price) {
         reference = price;
         staticReference = price;
     }
@@ -55,7 +115,7 @@ final class ReferenceProtection {
     }
 
     void traded(long price, boolean inAuction) {
-        if (isOn()) {
+        if (isOn() && !isAnchored) {
             staticReference = inAuction || reference == null ? price : staticReference;
             reference = price;
         }

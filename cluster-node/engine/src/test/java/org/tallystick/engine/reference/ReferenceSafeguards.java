@@ -33,19 +33,30 @@ final class ReferenceSafeguards {
     void anchor(long price, long nowNs) {
         anchor = price;
         anchorNs = nowNs;
+        clearHeld();
+    }
+
+    void clearHeld() {
         heldPrice = null;
         heldKind = null;
+    }
+
+    /** Only an index price takes the basis. */
+    long anchorOf(OutsidePrice kind, long price) {
+        long basisPpm =
+                kind == OutsidePrice.INDEX ? contract.settlementTerms.number(ReferenceSettlementTerms.BASIS, 0) : 0;
+        return price + Math.min(inWholeTicks(price, basisPpm, MILLION), Long.MAX_VALUE / tick() * tick() - price);
     }
 
     private long tick() {
         return contract.terms.number("tickSize");
     }
 
-    private long inWholeTicks(long price, long parts, long whole) {
+    long inWholeTicks(long price, long parts, long whole) {
         return big(price / tick()).multiply(big(parts)).divide(big(whole)).longValueExact() * tick();
     }
 
-    private long stepPpm() {
+    long stepPpm() {
         long lowest = MILLION;
         for (Fields tier : contract.terms.group("tiers")) {
             lowest = Math.min(lowest, tier.number("maintenancePpm"));
@@ -53,7 +64,7 @@ final class ReferenceSafeguards {
         return lowest;
     }
 
-    private long rangePpm() {
+    long rangePpm() {
         return Math.min(stepPpm(), contract.houseRangePpm());
     }
 
@@ -100,7 +111,9 @@ final class ReferenceSafeguards {
 
     /** Adds its part to an entry of the list {@code CLEARING}. */
     Fields shownIn(Fields entry, long nowNs) {
-        return entry.with("anchorPrice", anchor)
+        return entry.withAll(contract.settlementTerms)
+                .withAll(contract.forecast)
+                .with("anchorPrice", anchor)
                 .with("anchorTime", anchorNs)
                 .with("heldPrice", heldPrice)
                 .with("heldKind", heldKind)

@@ -90,7 +90,7 @@ final class ReferenceSettling {
             followPegs(instrument);
         }
         instrument.electedOrdersLeft =
-                isTrading(instrument) && !instrument.queue(Standing.ELECTED).isEmpty();
+                isTrading(instrument) && !instrument.executable().isEmpty();
     }
 
     /** A price band may end continuous trading in the middle of settling. */
@@ -149,8 +149,8 @@ final class ReferenceSettling {
                 && budget.mayTradeAny()
                 && isTrading(instrument)
                 && (byTimer || !instrument.electedOrdersLeft)
-                && !instrument.queue(Standing.ELECTED).isEmpty()) {
-            ReferenceOrder order = instrument.queue(Standing.ELECTED).get(0);
+                && !instrument.executable().isEmpty()) {
+            ReferenceOrder order = instrument.executable().get(0);
             if (market.noteIf(!budget.mayTrade(order), RareCase.STOP_SKIPPED)) {
                 instrument.takeOut(order);
                 skipped.add(order);
@@ -165,6 +165,7 @@ final class ReferenceSettling {
     /** Answers the work. */
     private long execute(ReferenceOrder order) {
         long met = 0;
+        market.noteIf(order.standing == Standing.AT_BAND, RareCase.STOP_LEAVES_BAND);
         if (!market.massCancels.cancelIfKilled(order, RareCase.KILLED_WHEN_ELECTED)
                 && !market.funds.cancelIfUnfunded(order)) {
             market.restate(order, Standing.ACTIVE, RestateReason.ACTIVATED);

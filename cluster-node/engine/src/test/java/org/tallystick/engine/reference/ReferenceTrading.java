@@ -52,15 +52,41 @@ final class ReferenceTrading {
             defer(order);
             return met;
         }
-        if (stoppedAt != null && instrument.protection.settings.has("auctionSeconds")) {
+        if (stoppedAt != null && instrument.protection.settings.has("auctionSeconds") && !isFairLiquidation(order)) {
             reason = beginAuction(instrument, order);
+        } else if ((stoppedAt != null || reason == CancelReason.MARKET_REMAINDER)
+                && instrument.protection.hasBand()
+                && waitAtBand(order)) {
+            market.note(stoppedAt == null ? RareCase.STOP_WAITS_FOR_PRICES : RareCase.STOP_WAITS_AT_BAND);
+            return met;
         }
+        market.noteIf(stoppedAt != null && isFairLiquidation(order), RareCase.LIQUIDATION_STOPS_AT_BAND);
         if (order.open > 0 && reason != null) {
             market.cancel(order, reason);
         } else if (order.open > 0) {
             instrument.rest(order);
         }
         return met;
+    }
+
+    private boolean isFairLiquidation(ReferenceOrder order) {
+        return market.isFair() && ReferenceBudget.isHouse(order);
+    }
+
+    /** Lets the remainder of a triggered reduce-only order wait. Returns false for any other. */
+    boolean waitAtBand(ReferenceOrder order) {
+        if (!market.isFair()
+                || order.open == 0
+                || !order.isReduceOnly()
+                || !order.request.isStop()
+                || order.request.isIocOrFok()) {
+            return false;
+        }
+        if (order.request.runsAsMarketOrder()) {
+            order.price(null);
+        }
+        market.move(order, Standing.AT_BAND, RestateReason.PRICE_BAND);
+        return true;
     }
 
     private boolean mayWait(ReferenceOrder order) {
@@ -86,12 +112,16 @@ final class ReferenceTrading {
         if (order.request.canRest()) {
             return null;
         }
-        if (order.request.isIocOrFok() || order.price != null || instrument.lastTradePrice == null) {
+        boolean dropsLimit =
+                market.isFair() && order.request.price() == null && (order.request.isStop() || order.isReduceOnly());
+        if (order.request.isIocOrFok() || order.price != null && !dropsLimit || instrument.lastTradePrice == null) {
             return CancelReason.PRICE_BAND;
         }
         if (order.request.isStop()) {
             market.note(RareCase.STOP_JOINS_VOLATILITY_AUCTION);
         }
+        market.noteIf(order.price != null, RareCase.LIMIT_DROPPED_FOR_AUCTION);
+        order.price(null);
         market.restate(order, Standing.IN_AUCTION, RestateReason.ACTIVATED);
         return null;
     }
@@ -106,6 +136,11 @@ final class ReferenceTrading {
             } else if (aggressor.isBuy() ? best.price < bands.lower() : best.price > bands.upper()) {
                 market.note(RareCase.BEST_PRICE_BEYOND_FAR_EDGE);
             }
+        }
+        if (bands != null && isFairLiquidation(aggressor)) {
+            return aggressor.isBuy()
+                    ? new ReferenceProtection.Range(Long.MIN_VALUE, bands.upper())
+                    : new ReferenceProtection.Range(bands.lower(), Long.MAX_VALUE);
         }
         return bands;
     }

@@ -27,6 +27,10 @@ public sealed interface Request {
         if (this instanceof Linked linked) {
             return linked.orders().stream().mapToInt(Request::firstRules).reduce(2, Math::max);
         }
+        if (this instanceof Command command
+                && Command.OF_VERSION_5.contains(command.fields().message())) {
+            return 5;
+        }
         if (this instanceof StateMemory
                 || this instanceof Command command
                         && Command.OF_VERSION_4.contains(command.fields().message())) {
@@ -222,8 +226,10 @@ public sealed interface Request {
     /** This version of the rules holds from here on, unless a later one does. */
     record Upgrade(int version) implements Request {}
 
-    /** A message that version 3 or 4 of the rules has added, or a request for all pages of one of its lists. */
+    /** A message that version 3 of the rules or a later one has added, or a request for all pages of one of its lists. */
     record Command(int sessionId, Fields fields) implements Request {
+        private static final Set<String> OF_VERSION_5 =
+                Set.of("LiquidationFeeRequest", "FundingTermsRequest", "BasisRequest");
         private static final Set<String> OF_VERSION_4 = Set.of(
                 "MarginTermsRequest",
                 "LiquidationBudgetRequest",

@@ -80,6 +80,10 @@ final class FrameEvents {
             "AccountClosed",
             "FreezeChanged",
             "CapacitySet",
+            "SettlementTermsSet",
+            "FundingForecast",
+            "DebtChanged",
+            "PositionExpired",
             "MarginCalled");
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
