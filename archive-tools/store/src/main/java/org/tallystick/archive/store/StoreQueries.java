@@ -57,7 +57,12 @@ public final class StoreQueries {
 
     /** The tables in which a run may have a row for each position. */
     public static final Set<ExportTable> OF_ACCOUNTS = Stream.concat(
-                    MARGIN_EVENTS.stream(), Stream.of(ExportTable.TRANSFERS, ExportTable.POSITION_CHANGES))
+                    MARGIN_EVENTS.stream(),
+                    Stream.of(
+                            ExportTable.TRANSFERS,
+                            ExportTable.POSITION_CHANGES,
+                            ExportTable.DEBTS,
+                            ExportTable.EXPIRIES))
             .collect(Collectors.toUnmodifiableSet());
 
     private final RowStore store;
@@ -131,10 +136,27 @@ public final class StoreQueries {
                 range);
     }
 
-    /** The close-outs, margin calls, haircuts and unpaid losses of a participant. */
+    /**
+     * The liquidations, deleveragings, margin calls, haircuts, unpaid losses and expiries of a participant. An expiry is
+     * a row of the position changes, which all versions of the rules have.
+     */
     public List<EventRow> marginEvents(int participantId, int accountId, int instrumentId, RowRange range) {
         String own = owner("", participantId, accountId) + " AND " + is("instrument_id", instrumentId);
-        return merged(range, MARGIN_EVENTS.stream().map(table -> inSteps(table, own, range)));
+        return merged(
+                range,
+                Stream.concat(
+                        MARGIN_EVENTS.stream().map(table -> inSteps(table, own, range)),
+                        Stream.of(inSteps(ExportTable.POSITION_CHANGES, own + " AND kind = 'EXPIRY'", range))));
+    }
+
+    /** A participant's liquidations and refunds in the transactions at these log positions, the oldest first. */
+    public List<EventRow> liquidationsAndRefunds(int participantId, Collection<Long> logPositions) {
+        String theirs = in("log_position", logPositions) + " AND ";
+        return merged(
+                RowRange.upTo(Long.MAX_VALUE, true, Integer.MAX_VALUE),
+                Stream.of(
+                        rows(ExportTable.CLOSE_OUTS, theirs + owner("", participantId, 0)),
+                        rows(ExportTable.TRANSFERS, theirs + owner("to_", participantId, 0) + " AND kind = 'REFUND'")));
     }
 
     /** The marks of a derivative, or only those with funding. */

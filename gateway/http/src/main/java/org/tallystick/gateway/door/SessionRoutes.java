@@ -3,10 +3,14 @@ package org.tallystick.gateway.door;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpHeader;
+import org.tallystick.client.clearing.ClearedInstrument;
+import org.tallystick.client.clearing.LedgerReplica;
 import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.gateway.GatewayConfig;
@@ -94,6 +98,18 @@ public record SessionRoutes(
                                 + (config.cookieDomain() == null ? "" : "; Domain=" + config.cookieDomain()));
     }
 
+    /** The exchange's own schedule replaces the one that the gateway was given. */
+    private Map<String, Duration> fundingIntervals() {
+        Map<String, Duration> intervals = new LinkedHashMap<>(config.fundingIntervals());
+        for (ClearedInstrument each : market.readLedger(LedgerReplica::instruments)) {
+            if (each.nextFunding() != null) {
+                intervals.put(
+                        each.symbol(), Duration.ofMillis(each.settlementTerms().fundingIntervalMs()));
+            }
+        }
+        return intervals;
+    }
+
     private ObjectNode describe(Call call, Caller caller, LogIns.LogIn logIn) {
         ObjectNode answer = ApiJson.object().putNull("user");
         Party party = caller == null ? null : market.participant(caller.participantId());
@@ -117,7 +133,7 @@ public record SessionRoutes(
                 .forEach((name, roles) ->
                         demoUsers.addObject().put("participant", name).putPOJO("roles", roles));
         ArrayNode schedules = answer.putArray("fundingSchedules");
-        config.fundingIntervals()
+        fundingIntervals()
                 .forEach((ticker, interval) ->
                         schedules.addObject().put("ticker", ticker).put("intervalMs", interval.toMillis()));
         return answer.putPOJO("peers", sites.peers(call.request()))

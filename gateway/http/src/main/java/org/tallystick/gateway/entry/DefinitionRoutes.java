@@ -1,12 +1,14 @@
 package org.tallystick.gateway.entry;
 
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpStatus;
@@ -18,6 +20,7 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
@@ -79,8 +82,9 @@ record DefinitionRoutes(OrderRequests requests, RequestTurns turns) {
         int ageMs = clearing == null ? ClearingTerms.ABSENT : priceAge(clearing);
         Asset asset = read(fields, clearing);
         if (ageMs != ClearingTerms.ABSENT) {
-            checkPriceAge(call, clearing, asset);
+            checkLaterTerm(call, clearing, asset, PRICE_AGE, Rules.Feature.SOLVENCY);
         }
+        List<OperatorCommand> settlement = clearing == null ? List.of() : settlement(call, clearing, asset);
         CompletableFuture<?> defined = asset.id() > 0
                 ? apply(call, fields, 0, asset, session -> send(asset.id(), asset, session))
                 : turns.run(
@@ -93,21 +97,38 @@ record DefinitionRoutes(OrderRequests requests, RequestTurns turns) {
                                         () -> isTaken(asset.ticker()),
                                         id -> session -> send(id, asset, session))::send)
                         .thenAccept(receipt -> requireApplied(receipt, fields, asset));
-        return describe(
-                call,
-                asset,
-                ageMs == ClearingTerms.ABSENT
-                        ? defined
-                        : defined.thenComposeAsync(now -> addPriceAge(call, fields, asset, ageMs), call.executor()));
+        List<IntFunction<ToLongFunction<ExchangeSession>>> later = new ArrayList<>();
+        if (ageMs != ClearingTerms.ABSENT) {
+            later.add(id -> session ->
+                    session.marginTerms(id, MarginTerms.of(asset.clearing().terms(), ageMs)));
+        }
+        settlement.forEach(command -> later.add(id -> session -> session.command(command.set("instrumentId", id))));
+        for (int i = 0; i < later.size(); i++) {
+            int index = i;
+            defined = defined.thenComposeAsync(
+                    now -> addTerm(call, fields, asset, index + 1, later.get(index)), call.executor());
+        }
+        return describe(call, asset, defined);
     }
 
-    /** The price age takes a second command. A rejection of that command must not leave an instrument without it. */
-    private void checkPriceAge(Call call, Fields clearing, Asset asset) {
-        String field = clearing.name(PRICE_AGE);
+    /** Reads the last fields of the clearing. */
+    private List<OperatorCommand> settlement(Call call, Fields clearing, Asset asset) {
+        SettlementForm.KEYS.stream()
+                .filter(clearing::has)
+                .forEach(key -> checkLaterTerm(call, clearing, asset, key, Rules.Feature.FAIR_CLEARING));
+        List<OperatorCommand> commands =
+                new SettlementForm(clearing, asset.clearing().terms()).commands();
+        clearing.end();
+        return commands;
+    }
+
+    /** Such a term takes a further command. A rejection of that command must not leave an instrument without it. */
+    private void checkLaterTerm(Call call, Fields clearing, Asset asset, String key, Rules.Feature feature) {
+        String field = clearing.name(key);
         if (!asset.isDerivative()) {
-            clearing.forbid(PRICE_AGE, "is for a future or a perpetual");
+            clearing.forbid(key, "is for a future or a perpetual");
         }
-        if (!requests.rules().has(Rules.Feature.SOLVENCY)) {
+        if (!requests.rules().has(feature)) {
             throw Rejections.of(RejectReason.UNSUPPORTED_RULES, field, clearing, asset);
         }
         if (!call.caller().may(RouteRole.MONEY)) {
@@ -115,18 +136,17 @@ record DefinitionRoutes(OrderRequests requests, RequestTurns turns) {
         }
     }
 
-    private CompletableFuture<?> addPriceAge(Call call, Fields fields, Asset asset, int ageMs) {
+    private CompletableFuture<?> addTerm(
+            Call call, Fields fields, Asset asset, int part, IntFunction<ToLongFunction<ExchangeSession>> message) {
         // A repeated request has chosen another free id than the first.
-        int id = listed(asset).id();
-        MarginTerms terms = MarginTerms.of(asset.clearing().terms(), ageMs);
-        return apply(call, fields, 1, asset, session -> session.marginTerms(id, terms))
+        return apply(call, fields, part, asset, message.apply(listed(asset).id()))
                 .exceptionally(failure -> {
                     if (failure.getCause() instanceof ApiException error
                             && error.status() < HttpStatus.INTERNAL_SERVER_ERROR_500) {
                         error.body()
                                 .put(
                                         "message",
-                                        asset.ticker() + " was defined, but without its price age. "
+                                        asset.ticker() + " was defined, but without some of its terms. "
                                                 + error.getMessage());
                         throw error;
                     }
@@ -255,7 +275,6 @@ record DefinitionRoutes(OrderRequests requests, RequestTurns turns) {
                 number(fields, "markIntervalMs", ClearingTerms.ABSENT),
                 number(fields, HOUSE_RANGE, ClearingTerms.ABSENT),
                 number(fields, "maxPositions", ClearingTerms.ABSENT));
-        fields.end();
         return new Clearing(terms, quote, base);
     }
 

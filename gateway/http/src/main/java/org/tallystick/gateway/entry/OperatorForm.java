@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.client.trading.NameDirectory;
+import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
@@ -246,7 +247,11 @@ final class OperatorForm {
                     ? "OPEN_ORDERS and MESSAGE_RATE take whole numbers, the rate up to "
                             + MessageLimits.MAX_MESSAGE_RATE
                     : blamed.description();
-            error.body().put("message", error.getMessage() + " " + hint + ".");
+            String nearest = error.body().has("bound")
+                    ? " The nearest that would pass is "
+                            + error.body().get("bound").asText() + "."
+                    : "";
+            error.body().put("message", error.getMessage() + nearest + " " + hint + ".");
         }
         throw error;
     }
@@ -259,12 +264,20 @@ final class OperatorForm {
                 : switch (blamed.kind()) {
                     case AMOUNT -> currency.amount(units);
                     case PRICE -> asset.price(units);
-                    default -> null;
+                    case RATE -> DecimalText.toShortString(units, FieldKind.RATE_DECIMALS);
+                    default -> CommandApi.isOfSettlementTerms(command.definition()) ? Long.toString(units) : null;
                 };
         if (bound != null) {
             error.body().put("bound", bound);
         }
-        if (bound != null && blamed.kind() == FieldKind.AMOUNT) {
+        if (bound != null && reason == RejectReason.STALE_PRICE) {
+            error.body()
+                    .put(CommandApi.CURRENCY, currency.symbol())
+                    .put(
+                            "message",
+                            "The account has a position whose price is in doubt, so at most " + bound + " "
+                                    + currency.symbol() + " may leave it.");
+        } else if (bound != null && blamed.kind() == FieldKind.AMOUNT) {
             String most = bound + " " + currency.symbol();
             error.body()
                     .put(CommandApi.CURRENCY, currency.symbol())

@@ -51,7 +51,8 @@ final class OrderForm {
     private final TimeInForce timeInForce;
     private final boolean lastsAsLong;
     private final int flags;
-    private final String text;
+    private String text;
+    private boolean restsAtWorstPrice;
 
     /** The values of the {@link #TERMS}, by their names in the schemas. */
     private final Map<String, Long> terms = new HashMap<>();
@@ -192,9 +193,18 @@ final class OrderForm {
                 "cannot be combined with this type; a peg has pegOffset, a limit-if-touched order priceOffset");
     }
 
+    /** Sends a protected market order as a limit order, which can join an auction. Its fields keep their names. */
+    void restAtWorstPrice() {
+        restsAtWorstPrice = true;
+    }
+
+    void dropClientId() {
+        text = "";
+    }
+
     private void write(OrderBuilder order) {
         (way == Way.BUY ? order.buy(quantity) : order.sell(quantity))
-                .type(type)
+                .type(restsAtWorstPrice ? OrdType.LIMIT : type)
                 .timeInForce(timeInForce)
                 .flags(flags)
                 .text(text);

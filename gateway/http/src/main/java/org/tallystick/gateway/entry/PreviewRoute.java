@@ -67,7 +67,7 @@ record PreviewRoute(OrderRequests requests) {
                 boolean isKnown =
                         (price != Fields.ABSENT || !needsPrice) && (!asset.isDerivative() || forecast.hasMark());
                 quantity = isKnown ? size.lots(forecast, asset, order.isReduceOnly()) * asset.lotSize() : 0;
-                if (quantity == 0 || quantity < asset.minQty()) {
+                if (quantity < leastQty()) {
                     ApiException ofOneLot = refusal(forecast.cost(1), needsPrice, price != Fields.ABSENT);
                     return ofOneLot != null
                             ? ofOneLot
@@ -75,8 +75,7 @@ record PreviewRoute(OrderRequests requests) {
                                     "BAD_VALUE",
                                     OrderSize.SIZE,
                                     isKnown
-                                            ? "is too small for the minimum quantity of "
-                                                    + asset.quantity(Math.max(asset.minQty(), asset.lotSize()))
+                                            ? "is too small for the minimum quantity of " + asset.quantity(leastQty())
                                             : "needs a price, and the book has none");
                 }
             }
@@ -109,6 +108,15 @@ record PreviewRoute(OrderRequests requests) {
             return refusal(cost, needsPrice, price != Fields.ABSENT);
         }
 
+        /** Whether it is a reduce-only order under rules that exempt those from some checks. */
+        private boolean isExempt() {
+            return order.isReduceOnly() && new Rules(market.rulesVersion()).has(Rules.Feature.LASTING_STOPS);
+        }
+
+        private long leastQty() {
+            return isExempt() ? asset.lotSize() : Math.max(asset.minQty(), asset.lotSize());
+        }
+
         /** In the order of the exchange's steps. */
         private ApiException refusal(OrderCost cost, boolean needsPrice, boolean hasPrice) {
             RejectReason reason = cost.reason();
@@ -121,12 +129,16 @@ record PreviewRoute(OrderRequests requests) {
                 return error(reason, null);
             }
             if (order.sleeps()) {
-                return reason == RejectReason.NOT_REDUCING && rules.has(Rules.Feature.SOLVENCY)
+                return reason == RejectReason.NOT_REDUCING && rules.has(Rules.Feature.SOLVENCY) && !isExempt()
                         ? error(reason, null)
                         : null;
             }
             boolean waits = order.isPegged() || order.isForOneAuction() || market.isInCall(asset);
             if (order.limit() == Fields.ABSENT && waits && needsPrice) {
+                if (isExempt() && !order.isPegged()) {
+                    // Its funds are checked in the uncross.
+                    return reason == RejectReason.NOT_REDUCING ? error(reason, null) : null;
+                }
                 return error(RejectReason.PRICE_MISSING, OrderField.PRICE);
             }
             if (reason == RejectReason.NOT_REDUCING || reason == RejectReason.STALE_PRICE) {

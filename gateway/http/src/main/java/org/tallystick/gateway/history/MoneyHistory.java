@@ -1,7 +1,9 @@
 package org.tallystick.gateway.history;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -13,6 +15,7 @@ import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Id;
 import org.tallystick.archive.table.ExportColumn.Numeric;
 import org.tallystick.archive.table.ExportColumn.Text;
+import org.tallystick.archive.table.ExportTable;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.gateway.http.Call;
@@ -119,12 +122,23 @@ record MoneyHistory(MarketState market, HistoryStore store) {
     private ObjectNode marginEvents(Call call) {
         int assetId = MarketRoutes.askedAssetId(market, call);
         AskedAccounts asked = AskedAccounts.ofPast(market, call);
+        Map<Long, EventRow> refunds = new HashMap<>();
         return page(
                 call,
                 "events",
                 asked.marginEvents(market),
-                (queries, range) -> queries.marginEvents(asked.participantId(), asked.accountId(), assetId, range),
-                row -> Stream.of(new MarginEvent(market.assetOf(row), row).json()));
+                (queries, range) -> {
+                    List<EventRow> rows =
+                            queries.marginEvents(asked.participantId(), asked.accountId(), assetId, range);
+                    List<Long> transactions = rows.stream()
+                            .filter(row -> row.table() == ExportTable.CLOSE_OUTS)
+                            .map(row -> row.get(Numeric.LOG_POSITION))
+                            .toList();
+                    refunds.putAll(
+                            MarginEvent.refunds(queries.liquidationsAndRefunds(asked.participantId(), transactions)));
+                    return rows;
+                },
+                row -> Stream.of(new MarginEvent(market.assetOf(row), row, refunds.get(row.seq())).json()));
     }
 
     private ObjectNode marks(Call call, boolean isOfFunding) {

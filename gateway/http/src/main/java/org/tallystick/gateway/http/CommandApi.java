@@ -64,6 +64,11 @@ public final class CommandApi {
         return CommandHandler.of(id) == CommandHandler.CHANGES && id != ClockResetRequestEncoder.TEMPLATE_ID;
     }
 
+    /** {@return whether it sets a derivative's liquidation fee, funding terms or basis} */
+    public static boolean isOfSettlementTerms(CommandDefinition command) {
+        return List.of("LiquidationFee", "FundingTerms", "Basis").contains(nameOf(command));
+    }
+
     /** {@return whether it books an amount} */
     public static boolean movesMoney(CommandDefinition command) {
         return command.first(FieldKind.AMOUNT) != null

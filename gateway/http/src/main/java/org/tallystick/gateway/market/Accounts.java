@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.tallystick.client.market.MarketReplica;
 
 /** The {@link Holdings} of a participant, and the channels of their balances and positions. */
@@ -38,6 +39,10 @@ final class Accounts {
 
     Holdings of(int accountId) {
         return byId.computeIfAbsent(accountId, id -> new Holdings(id, this, replica));
+    }
+
+    Stream<Holdings> all() {
+        return byId.values().stream();
     }
 
     /** Null for an account that is closed, or has had nothing yet. */

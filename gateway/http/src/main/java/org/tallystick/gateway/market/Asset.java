@@ -270,10 +270,22 @@ public final class Asset {
         ObjectNode json =
                 Sparse.at(mark).put("price", price(mark.get(Numeric.PRICE))).put("kind", mark.get(Text.KIND));
         long rate = mark.get(Numeric.RATE_PPB);
+        long dueNs = mark.get(Numeric.SCHEDULED_TIME_NS);
         return MarkKind.FUNDING.name().equals(mark.get(Text.KIND))
                 ? json.put("rate", rate == ABSENT ? null : DecimalText.toShortString(rate, FieldKind.RATE_DECIMALS))
-                        .put("fundingPerLot", currency().amount(mark.get(Wide.FUNDING_PER_LOT)))
+                        .put("fundingPerLot", fundingPerLot(mark))
+                        .put("scheduledTime", dueNs == ABSENT ? null : ApiText.time(dueNs))
                 : json;
+    }
+
+    /** With more decimals than the currency only where it needs them. */
+    private String fundingPerLot(EventRow mark) {
+        long billionths = mark.get(Numeric.FUNDING_FRACTION);
+        int decimals = currency().decimals();
+        BigDecimal exact = new BigDecimal(mark.get(Wide.FUNDING_PER_LOT), decimals)
+                .add(BigDecimal.valueOf(billionths == ABSENT ? 0 : billionths, decimals + FieldKind.RATE_DECIMALS))
+                .stripTrailingZeros();
+        return exact.setScale(Math.max(decimals, exact.scale())).toPlainString();
     }
 
     public ObjectNode candle(Candle candle) {

@@ -46,7 +46,19 @@ final class Holdings {
     private record Traded(Asset asset, AccountPosition position, AccountPosition settled, long seq) {}
 
     /** A position in a derivative as the exchange last stated it, and the profit of what was closed. */
-    private record Margined(Asset asset, BigInteger cost, BigDecimal realized) {}
+    private record Margined(Asset asset, BigInteger cost, BigDecimal realized, PositionPayments payments) {
+        Margined(Asset asset, BigInteger cost, BigDecimal realized) {
+            this(asset, cost, realized, new PositionPayments(asset.id()));
+        }
+
+        /** The trading profit less what is unsettled. The position is null where all its figures are 0. */
+        BigInteger settledProfit(Position position) {
+            BigDecimal profit = position == null
+                    ? realized
+                    : realized.add(position.unrealised()).subtract(position.unsettled());
+            return profit.movePointRight(asset.currency().decimals()).toBigIntegerExact();
+        }
+    }
 
     /** The last transaction that changed its money, its margin or a mark of its positions. */
     long moneySeq;
@@ -64,6 +76,7 @@ final class Holdings {
     private final NavigableMap<String, Currency> currencies = new TreeMap<>();
 
     private Currency lastCurrency;
+    private PositionPayments lastPayments;
     private long tradedSeq;
     private long marginedSeq;
     private boolean hasDerivatives;
@@ -184,9 +197,7 @@ final class Holdings {
 
     /** A change that only enlarges a position adds its value to the cost. Any other difference is realized. */
     void onPosition(Asset asset, EventRow change) {
-        Margined before = margined.getOrDefault(asset.id(), new Margined(asset, BigInteger.ZERO, BigDecimal.ZERO));
-        all.computedRows += margined.containsKey(asset.id()) ? 0 : 1;
-        hasDerivatives = true;
+        Margined before = open(asset);
         BigInteger cost = change.get(Wide.COST);
         BigDecimal value = new BigDecimal(change.get(Wide.CHANGE), asset.qtyDecimals())
                 .multiply(BigDecimal.valueOf(change.get(Numeric.PRICE), asset.priceDecimals()))
@@ -194,7 +205,57 @@ final class Holdings {
         BigDecimal added =
                 new BigDecimal(cost.subtract(before.cost), asset.currency().decimals());
         margined.put(
-                asset.id(), new Margined(asset, cost, before.realized.add(added).subtract(value)));
+                asset.id(), new Margined(asset, cost, before.realized.add(added).subtract(value), before.payments));
+    }
+
+    private Margined open(Asset asset) {
+        hasDerivatives = true;
+        return margined.computeIfAbsent(asset.id(), id -> {
+            all.computedRows++;
+            return new Margined(asset, BigInteger.ZERO, BigDecimal.ZERO);
+        });
+    }
+
+    /** An account's trade with itself pays fees without changing a position, so this may add a flat one. */
+    PositionPayments payments(Asset asset) {
+        if (lastPayments == null || lastPayments.instrumentId != asset.id()) {
+            lastPayments = open(asset).payments;
+        }
+        return lastPayments;
+    }
+
+    /** An account has one debt in a currency. Its positions repay their parts by instrument id. */
+    void onRepayment(int currencyId, long amount) {
+        long left = amount;
+        for (PositionPayments each : paymentsIn(currencyId)) {
+            left = each.repay(left);
+        }
+    }
+
+    void onDebt(int currencyId, long debt) {
+        if (debt == 0) {
+            paymentsIn(currencyId).forEach(PositionPayments::endDebt);
+        }
+    }
+
+    private List<PositionPayments> paymentsIn(int currencyId) {
+        return margined.values().stream()
+                .filter(each -> each.asset.currency().id() == currencyId)
+                .map(Margined::payments)
+                .toList();
+    }
+
+    void beginPaymentsAt(long timeNs) {
+        margined.forEach((id, each) -> each.payments.beginAt(
+                timeNs, each.settledProfit(replica.ledger().position(accountId, id))));
+    }
+
+    void savePayments(Capture out) {
+        margined.values().forEach(each -> each.payments.save(out));
+    }
+
+    void loadPayments(StateInput in) {
+        margined.values().forEach(each -> each.payments.load(in));
     }
 
     void putBalances(ArrayNode array) {
@@ -211,6 +272,7 @@ final class Holdings {
                     .put("hold", amount(currency, balance, Balance::hold))
                     .put("margin", amount(currency, balance, Balance::margin))
                     .put("available", amount(currency, balance, Balance::available))
+                    .put("debt", amount(currency, balance, Balance::debt))
                     .setAll(Currency.json(replica.ledger().risk(accountId, currency.id())));
         }
     }
@@ -272,7 +334,13 @@ final class Holdings {
                 .put("initialMargin", amount(currency, position, Position::initial))
                 .put("maintenanceMargin", amount(currency, position, Position::maintenance))
                 .put("liquidationPrice", isFlat ? null : Sparse.decimal(position.liquidationPrice()))
-                .put("returnPercent", isFlat ? null : returnPercent(position));
+                .put("returnPercent", isFlat ? null : returnPercent(position))
+                .setAll(held.payments.json(
+                        currency,
+                        held.settledProfit(position),
+                        position == null
+                                ? BigInteger.ZERO
+                                : position.unsettled().unscaledValue()));
     }
 
     /** On the initial margin of its cost, which neither the mark price nor open orders change. */

@@ -9,8 +9,10 @@ import org.tallystick.archive.table.ExportColumn.Numeric;
 import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.archive.table.TableRows;
 import org.tallystick.client.clearing.ClearedInstrument;
+import org.tallystick.client.clearing.NextFunding;
 import org.tallystick.client.clearing.Safeguards;
 import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.gateway.http.ApiText;
 
@@ -35,18 +37,18 @@ final class MarkChannel implements Channel {
 
         /** What an operator can have changed in the instrument's definition. */
         ObjectNode terms() {
-            return cleared == null
-                    ? Sparse.object()
-                    : Sparse.object()
-                            .put("unprotected", isUnprotected())
-                            .set(
-                                    "clearing",
-                                    new Clearing(cleared.terms(), asset.currency(), null)
-                                            .json()
-                                            .put(
-                                                    "maxPriceAgeMs",
-                                                    Sparse.number(
-                                                            cleared.safeguards().maxPriceAgeMs())));
+            if (cleared == null) {
+                return Sparse.object();
+            }
+            SettlementTerms settlement = cleared.settlementTerms();
+            ObjectNode clearing = new Clearing(cleared.terms(), asset.currency(), null)
+                    .json()
+                    .put("maxPriceAgeMs", Sparse.number(cleared.safeguards().maxPriceAgeMs()))
+                    .put("liquidationFeePpm", Sparse.number(settlement.liquidationFeePpm()))
+                    .put("fundingPeriodMs", Sparse.number(settlement.fundingPeriodMs()))
+                    .put("fundingIntervalMs", Sparse.number(settlement.fundingIntervalMs()))
+                    .put("basisPpm", Sparse.number(settlement.basisPpm()));
+            return Sparse.object().put("unprotected", isUnprotected()).set("clearing", clearing);
         }
 
         long price() {
@@ -69,6 +71,11 @@ final class MarkChannel implements Channel {
                     .put("openInterest", Sparse.decimal(openInterest))
                     .setAll(terms());
             json.setAll(json(cleared.safeguards()));
+            NextFunding next = cleared.nextFunding();
+            if (next != null) {
+                json.put("nextFundingTime", ApiText.time(next.timeNs()))
+                        .put("nextFundingRate", next.rate().stripTrailingZeros().toPlainString());
+            }
             return funding == null ? json : json.set("funding", asset.mark(funding));
         }
 
@@ -151,6 +158,7 @@ final class MarkChannel implements Channel {
         isStale = !now.isExpired() && now.safeguards().isStaleAt(timeNs);
         return before == null
                 || before.isUnprotected() != now.isUnprotected()
+                || !before.settlementTerms().equals(now.settlementTerms())
                 || !before.marginTerms().equals(now.marginTerms());
     }
 

@@ -92,9 +92,21 @@ public final class MarketKeeper implements AutoCloseable {
         } else if (saved != null) {
             log.accept("continuing from its snapshot at event " + savedSeq);
             market.adopt(saved);
-            aside = market.start().isWhole() ? null : new MarketState(market.window());
+            aside = rereading();
         }
-        if (aside == null) {
+        noteFilled();
+    }
+
+    /** An empty market to read the past into; null if the served one lacks nothing. */
+    private MarketState rereading() {
+        return market.start().isWhole() && !market.read(() -> market.model().money.lacksPayments)
+                ? null
+                : new MarketState(market.window());
+    }
+
+    /** The history does not wait for a market that lacks only the payments of its positions. */
+    private void noteFilled() {
+        if (aside == null || market.start().isWhole()) {
             filled.complete(null);
         }
     }
@@ -176,19 +188,20 @@ public final class MarketKeeper implements AutoCloseable {
                     saveIfDue();
                 } else if (reader.confirms(from) && market.readPlaced(() -> replace(reader, behind))) {
                     // A snapshot that lacks its past may be completed by a backup.
-                    aside = market.start().isWhole() ? null : new MarketState(market.window());
+                    aside = rereading();
                 } else {
                     LockSupport.parkNanos(STEP.toNanos());
                 }
             }
         } catch (EventsPurgedException e) {
-            log.accept("candles and recent trades begin with event "
-                    + (market.start().afterSeq() + 1) + ": " + e.getMessage());
+            String lack = market.start().isWhole()
+                    ? "older positions lack their earlier fees and funding"
+                    : "candles and recent trades begin with event "
+                            + (market.start().afterSeq() + 1);
+            log.accept(lack + ": " + e.getMessage());
             aside = null;
         }
-        if (aside == null) {
-            filled.complete(null);
-        }
+        noteFilled();
     }
 
     /** Reads for a moment, and returns whether it has reached the served market. */

@@ -422,6 +422,7 @@ final class MarketModel {
         steps.save(out, Step.FORMAT);
         rooms().forEach(room -> room.save(out));
         changes.save(out);
+        money.savePayments(out);
         return out;
     }
 
@@ -443,6 +444,7 @@ final class MarketModel {
         if (in.hasMore()) {
             model.changes.load(in);
         }
+        model.money.loadPayments(in);
         return model;
     }
 

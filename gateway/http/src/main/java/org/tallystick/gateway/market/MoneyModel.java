@@ -2,6 +2,8 @@ package org.tallystick.gateway.market;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -9,11 +11,14 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntArrayQueue;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Id;
+import org.tallystick.archive.table.ExportColumn.Numeric;
 import org.tallystick.archive.table.ExportColumn.Text;
+import org.tallystick.archive.table.ExportColumn.Wide;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.clearing.Balance;
 import org.tallystick.client.clearing.ClearedInstrument;
@@ -21,9 +26,12 @@ import org.tallystick.client.clearing.LedgerListener;
 import org.tallystick.client.clearing.LedgerReplica;
 import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.market.Positions;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.PositionCause;
+import org.tallystick.codecs.types.TransferKind;
 
 /** Takes the events about money to the markets and portfolios that they concern. The ledger itself is the replica's. */
 final class MoneyModel implements LedgerListener {
@@ -33,6 +41,12 @@ final class MoneyModel implements LedgerListener {
 
     /** Changes with the definition of any instrument, and with the {@link MarkChannel.State#terms} of any derivative. */
     long termsSeq;
+
+    /** Whether it stems from a saved market without payments and expiries, which only the past events have. */
+    boolean lacksPayments;
+
+    /** The margin events and refunds of the current transaction. A liquidation is published with its refund. */
+    private final List<EventRow> marginRows = new ArrayList<>();
 
     private final MarketModel model;
     private final IntArrayQueue changedAccounts = new IntArrayQueue();
@@ -100,19 +114,72 @@ final class MoneyModel implements LedgerListener {
         if (accountId == Contract.HOUSE) {
             return;
         }
-        Asset asset = model.assetOf(row);
-        if (row.table() == ExportTable.POSITION_CHANGES) {
-            holdings(accountId).onPosition(asset, row);
-            tradedAssets.addInt(asset.id());
-        } else {
-            owners.get(accountId).marginEvents.items.add(new MarginEvent(asset, row));
-            holdings(accountId).onMarginEvent(row.seq());
+        switch (row.table()) {
+            case POSITION_CHANGES -> {
+                holdings(accountId).onPosition(model.assetOf(row), row);
+                tradedAssets.addInt(row.get(Id.INSTRUMENT_ID));
+                if (PositionCause.EXPIRY.name().equals(row.get(Text.KIND))) {
+                    marginRows.add(row);
+                }
+            }
+            case EXPIRIES -> {
+                // The position change reports it, under all versions of the rules.
+            }
+            case DEBTS -> holdings(accountId).onDebt(row.get(Id.ASSET_ID), row.get(Numeric.DEBT));
+            case HAIRCUTS, UNPAID_LOSSES -> onShortfall(holdings(accountId), row);
+            default -> marginRows.add(row);
         }
+    }
+
+    private void onShortfall(Holdings account, EventRow row) {
+        BigInteger missing = row.get(Wide.DUE).subtract(BigInteger.valueOf(row.get(Numeric.PAID)));
+        boolean isLoss = row.table() == ExportTable.UNPAID_LOSSES;
+        account.payments(model.assetOf(row))
+                .onShortfall(
+                        isLoss ? missing : missing.negate(),
+                        isLoss && new Rules(model.rulesVersion).has(Rules.Feature.FAIR_CLEARING));
+        marginRows.add(row);
+    }
+
+    private void onPayment(Holdings account, EventRow row, long received) {
+        TransferKind kind = TransferKind.valueOf(row.get(Text.KIND));
+        switch (kind) {
+            case SETTLEMENT, FUNDING -> account.payments(model.assetOf(row)).onSettlement(received);
+            case FEE, REBATE, BUST, CLOSE_OUT, REFUND -> {
+                Asset asset = model.assetOf(row);
+                if (asset.isDerivative()) {
+                    account.payments(asset).onFee(-received);
+                }
+                if (kind == TransferKind.REFUND) {
+                    marginRows.add(row);
+                }
+            }
+            case DEBT -> account.onRepayment(row.get(Id.ASSET_ID), -received);
+            default -> {
+                // It belongs to no position in a derivative.
+            }
+        }
+    }
+
+    private void publishMarginEvents() {
+        Map<Long, EventRow> refunds = MarginEvent.refunds(marginRows);
+        for (EventRow row : marginRows) {
+            if (row.table() != ExportTable.TRANSFERS) {
+                int accountId = row.get(Id.ACCOUNT_ID);
+                owners.get(accountId)
+                        .marginEvents
+                        .items
+                        .add(new MarginEvent(model.assetOf(row), row, refunds.get(row.seq())));
+                holdings(accountId).onMarginEvent(row.seq());
+            }
+        }
+        marginRows.clear();
     }
 
     private void onTransfer(EventRow row, TransferEnd end) {
         if (end.is(LedgerAccount.CASH)) {
             holdings(end.accountId()).onTransfer(byId.get(row.get(Id.ASSET_ID)), row.seq());
+            onPayment(holdings(end.accountId()), row, end.change());
         } else if (end.is(LedgerAccount.OUTSIDE)) {
             totals.put(row.get(Id.ASSET_ID), -end.balance());
         }
@@ -132,6 +199,9 @@ final class MoneyModel implements LedgerListener {
 
     /** The ledger may report a transaction before the model has its definitions, so the changes wait until here. */
     void onCommit() {
+        if (!marginRows.isEmpty()) {
+            publishMarginEvents();
+        }
         while (!changedAssets.isEmpty()) {
             refresh(model.assets.get(changedAssets.pollInt()));
         }
@@ -203,6 +273,30 @@ final class MoneyModel implements LedgerListener {
         model.assets.values().stream()
                 .filter(market -> market.asset.isDerivative())
                 .forEach(market -> onInstrument(market.asset.id()));
+        allHoldings().forEach(each -> each.beginPaymentsAt(model.timeNs));
+    }
+
+    private Stream<Holdings> allHoldings() {
+        return model.portfolios.values().stream().flatMap(portfolio -> portfolio.holdings.all());
+    }
+
+    void savePayments(Capture out) {
+        out.numbers(lacksPayments ? 1 : 0);
+        allHoldings().forEach(each -> each.savePayments(out));
+    }
+
+    /** Files from before version 5 of the rules end before this part. */
+    void loadPayments(StateInput in) {
+        if (in.hasMore()) {
+            lacksPayments = in.flag();
+            allHoldings().forEach(each -> each.loadPayments(in));
+        } else {
+            lacksPayments = Stream.concat(
+                            model.assets.values().stream().map(market -> market.asset),
+                            model.changes.delisted.values().stream())
+                    .anyMatch(Asset::isDerivative);
+            allHoldings().forEach(each -> each.beginPaymentsAt(model.timeNs));
+        }
     }
 
     void save(Capture out) {

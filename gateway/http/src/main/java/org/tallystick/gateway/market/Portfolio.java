@@ -32,10 +32,6 @@ final class Portfolio {
                     .one(report.alert, Format.ALERT),
             in -> new Report(in.number(), in.one(Format.ROW), in.one(Format.ORDER), in.one(Format.ALERT)));
 
-    private static final Format<MarginEvent> MARGIN_EVENT = new Format<>(
-            (out, event) -> out.one(event.asset(), Format.ASSET).one(event.row(), Format.ROW),
-            in -> new MarginEvent(in.one(Format.ASSET), in.one(Format.ROW)));
-
     /** An event of an order or of an alert; the other is null. */
     private record Report(long channelSeq, EventRow event, OrderInfo order, AlertInfo alert) {
         ObjectNode json() {
@@ -206,7 +202,7 @@ final class Portfolio {
                         .one(status.name(), Format.TEXT));
         reports.items.save(out, REPORT);
         fills.save(out, Format.FILL);
-        marginEvents.items.save(out, MARGIN_EVENT);
+        marginEvents.items.save(out, MarginEvent.FORMAT);
         holdings.save(out);
     }
 
@@ -219,7 +215,7 @@ final class Portfolio {
         }
         reports.items.load(in, REPORT);
         fills.load(in, Format.FILL);
-        marginEvents.items.load(in, MARGIN_EVENT);
+        marginEvents.items.load(in, MarginEvent.FORMAT);
         holdings.load(in);
     }
 
