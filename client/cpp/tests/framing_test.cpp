@@ -1,3 +1,8 @@
+#include <org_tallystick_codecs_entry/ListedBalance.h>
+#include <org_tallystick_codecs_entry/ListedClearing.h>
+#include <org_tallystick_codecs_events/MarkSet.h>
+#include <org_tallystick_codecs_events/ReferencePriceSet.h>
+
 #include "bundle.h"
 #include "frames.h"
 #include "recorder.h"
@@ -13,6 +18,14 @@ std::string anyMessage(Dice& dice, std::size_t longest) {
     }
     entry::MessageHeader(bytes.data(), bytes.size()).blockLength(0).schemaId(1);
     return bytes;
+}
+
+template <class Codec>
+std::uint64_t versionReadFrom(std::size_t blockLength) {
+    Encoded<Codec> encoded;
+    const Message message = encoded.message(SCHEMA_VERSION);
+    entry::MessageHeader(message.data(), message.size()).blockLength(static_cast<std::uint16_t>(blockLength));
+    return message.as<Codec>().actingVersion();
 }
 
 std::string framed(const std::string& message) {
@@ -93,6 +106,13 @@ TEST(shouldUnpackBundlesWhollyOrNotAtAll) {
             check(isRejected ? count == 0 : !isCut && count == bytes[HEADER_BYTES]);
         }
     });
+}
+
+TEST(shouldReadClearingMessagesWithoutTheirNewestFields) {
+    check(versionReadFrom<events::MarkSet>(events::MarkSet::fundingFractionEncodingOffset()) == 3);
+    check(versionReadFrom<events::ReferencePriceSet>(events::ReferencePriceSet::anchoredEncodingOffset()) == 3);
+    check(versionReadFrom<entry::ListedBalance>(entry::ListedBalance::debtEncodingOffset()) == 3);
+    check(versionReadFrom<entry::ListedClearing>(entry::ListedClearing::liquidationFeePpmEncodingOffset()) == 3);
 }
 
 }  // namespace tallystick::test

@@ -16,11 +16,14 @@ import org.tallystick.client.clearing.ListedLedger;
 import org.tallystick.client.clearing.Treasury;
 import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.LiquidationReportDecoder;
+import org.tallystick.codecs.entry.ListedProtectionDecoder;
 import org.tallystick.codecs.types.ClearingKind;
+import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 
@@ -51,6 +54,9 @@ final class ClearedVenue implements AutoCloseable {
     final List<String> copies = new ArrayList<>();
     final List<Liquidation> liquidations = new ArrayList<>();
 
+    /** Whether it has version 5 of the rules. */
+    boolean isFair;
+
     private final LossyVenue venue;
 
     ClearedVenue(Random random) {
@@ -60,6 +66,7 @@ final class ClearedVenue implements AutoCloseable {
     ClearedVenue(Random random, long ringBytes, int rulesVersion) {
         venue = new LossyVenue(random, ringBytes, rulesVersion);
         feed = venue.feed;
+        isFair = new Rules(rulesVersion).has(Rules.Feature.FAIR_CLEARING);
         feed.dropCopy().subscribeAll(new DropCopyListener() {
             @Override
             public void onExecutionReport(int participantId, ExecutionReportDecoder report) {
@@ -143,6 +150,7 @@ final class ClearedVenue implements AutoCloseable {
         venue.exchange.stateRules();
         client.connection().sendRulesUpgrade(Rules.NEWEST.version());
         client.await("the upgrade", feed.ledger()::hasSafeguards);
+        isFair = true;
     }
 
     /** Lets time pass, and then publishes it with a transaction. */
@@ -169,6 +177,17 @@ final class ClearedVenue implements AutoCloseable {
         listed.instruments().forEach(each -> assertEquals(each, replica.instrumentFor(1, each.id()), when));
         assertTrue(replica.isComplete(), when);
         return listed;
+    }
+
+    void assertBandsEqual(MarketFeed replica, String when) {
+        for (ListedProtectionDecoder listed : client.request(session.listing().begin(ListKind.PROTECTIONS)::requestPage)
+                .all(ListedProtectionDecoder::new)) {
+            ReplicaBook book = replica.market().book(listed.instrumentId());
+            assertEquals(
+                    List.of(listed.referencePrice(), listed.staticReferencePrice(), listed.lowerBand()),
+                    List.of(book.referencePrice(), book.staticReferencePrice(), book.lowerBand()),
+                    when);
+        }
     }
 
     @Override

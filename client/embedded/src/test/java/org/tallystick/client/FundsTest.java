@@ -209,6 +209,14 @@ class FundsTest {
             assertEquals(CancelReason.CLOSE_OUT, exit.cancelReason());
             treasury.index(perpetual, new BigDecimal("94"));
             assertFalse(treasury.ledger().instrument(perpetual).isUnprotected());
+
+            told.clear();
+            treasury.finalPrice(perpetual, new BigDecimal("95"));
+            // A new instrument with the symbol delists the expired one before the trader has polled.
+            market.instrument(
+                    perpetual, 0, 5, 0, 1, ClearingTerms.derivative(ClearingKind.PERPETUAL, yen.id(), 0, 0, tiers));
+            fay.refresh().join();
+            assertEquals(List.of("EXPIRY PERP -3 95 0 0", "EXPIRY PERP 3 95 0 0"), told);
         }
     }
 

@@ -53,7 +53,7 @@ import org.tallystick.testing.Seeded;
 
 /** What the events say of money, against what the engine lists and reports. */
 class LedgerReplicaTest {
-    private static final int SEEDS = Integer.getInteger("tallystick.seeds", 3);
+    private static final int SEEDS = Integer.getInteger("tallystick.seeds", 4);
     private static final int STEPS = 1200;
     private static final int STEPS_A_CHECK = 20;
     private static final String FUTURE = ClearedVenue.symbol(ClearedVenue.FUTURE);
@@ -119,6 +119,12 @@ class LedgerReplicaTest {
                                 "MarginTermsSet",
                                 "RulesUpgraded",
                                 "POSITION_REDUCED",
+                                "PRICE_BAND",
+                                "AMENDED",
+                                "REFUND",
+                                "DEBT",
+                                "FundingForecast",
+                                "PositionExpired",
                                 "too old",
                                 "partial liquidation")
                         .filter(kind -> !seen.contains(kind))
@@ -126,10 +132,11 @@ class LedgerReplicaTest {
                 "what never happened");
     }
 
-    /** Of three seeds, one has version 4, one is upgraded to it, and one keeps version 3. */
+    /** Of four seeds, one has each of the versions 3 to 5, and one is upgraded from 3. */
     private void trade(long seed) {
         Random random = new Random(seed);
-        try (ClearedVenue venue = new ClearedVenue(random, ClearedVenue.RING_BYTES, seed % 3 == 1 ? 4 : 3)) {
+        try (ClearedVenue venue = new ClearedVenue(
+                random, ClearedVenue.RING_BYTES, List.of(5, 4, 3, 3).get(Math.floorMod(seed, 4)))) {
             Watcher watcher = new Watcher(venue.feed);
             venue.feed.tap((seq, topic, templateId, buffer, offset, length) -> note(templateId, buffer, offset));
             RandomClearing trading = new RandomClearing(random, venue);
@@ -137,14 +144,17 @@ class LedgerReplicaTest {
                 step(venue, trading, watcher, "seed " + seed + ", step " + step, step % STEPS_A_CHECK == 0);
             }
             MarketFeed resumed = MarketFeed.restore(venue.feed.save());
-            venue.assertListsEqual(resumed.ledger(), "restored, seed " + seed);
             venue.feed.tap(resumed.input());
+            venue.assertListsEqual(resumed.ledger(), "restored, seed " + seed);
             for (int step = STEPS / 2; step < STEPS; step++) {
-                if (seed % 3 == 2 && step == STEPS / 2 + STEPS_A_CHECK) {
+                if (Math.floorMod(seed, 4) == 2 && step == STEPS / 2 + STEPS_A_CHECK) {
                     watcher.liquidations.clear();
                     venue.upgrade();
                 }
                 step(venue, trading, watcher, "seed " + seed + ", step " + step, step % STEPS_A_CHECK == 0);
+            }
+            if (venue.isFair) {
+                venue.treasury.priceGuard(FUTURE, null);
             }
             venue.treasury.finalPrice(ClearedVenue.symbol(ClearedVenue.FUTURE), BigDecimal.TEN);
 
@@ -158,7 +168,10 @@ class LedgerReplicaTest {
                             .first(HashReportDecoder::new)
                             .marketHash());
             assertArrayEquals(venue.feed.save(), resumed.save(), "seed " + seed);
-            assertEquals(seed % 3 == 0 ? List.of() : watcher.liquidations, venue.liquidations, "seed " + seed);
+            assertEquals(
+                    venue.feed.ledger().hasSafeguards() ? watcher.liquidations : List.of(),
+                    venue.liquidations,
+                    "seed " + seed);
             if (venue.liquidations.stream()
                     .anyMatch(each -> !each.isDeleveraging() && each.position().signum() != 0)) {
                 seen.add("partial liquidation");
@@ -172,6 +185,7 @@ class LedgerReplicaTest {
         assertDoesNotThrow(trading::step, when);
         if (isChecked) {
             watcher.assertKnows(venue.assertListsEqual(venue.feed.ledger(), when), when);
+            venue.assertBandsEqual(venue.feed, when);
             assertEquals(
                     venue.client
                             .request(venue.session::hash)
@@ -267,7 +281,7 @@ class LedgerReplicaTest {
     }
 
     /** Account 1 has 100 USD, and buys 100 at the mark of 10 from account 2. */
-    private static void openLong(ClearedVenue venue) {
+    static void openLong(ClearedVenue venue) {
         venue.treasury.mark(FUTURE, BigDecimal.TEN);
         for (int accountId = 1; accountId <= 2; accountId++) {
             venue.treasury.deposit(ClearedVenue.USD, accountId, new BigDecimal("100"), Treasury.NO_REFERENCE);
@@ -277,7 +291,7 @@ class LedgerReplicaTest {
                 venue.session.order(ClearedVenue.FUTURE).account(2).sell(100).limit(10_00)::send);
     }
 
-    private static ListedLedger listedAsRestored(ClearedVenue venue) {
+    static ListedLedger listedAsRestored(ClearedVenue venue) {
         return venue.assertListsEqual(MarketFeed.restore(venue.feed.save()).ledger(), "restored");
     }
 

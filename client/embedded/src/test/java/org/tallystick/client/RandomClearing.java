@@ -62,7 +62,9 @@ final class RandomClearing {
     void step() {
         instrument = ClearedVenue.SPOT + random.nextInt(3);
         account = 1 + random.nextInt(ClearedVenue.ACCOUNTS);
-        switch (random.nextInt(20)) {
+        switch (random.nextInt(venue.isFair ? 22 : 20)) {
+            case 20 -> setSettlementTerms();
+            case 21 -> restrictPrices();
             case 0, 1 -> move();
             case 2 -> deposit();
             case 3 -> operate();
@@ -116,6 +118,41 @@ final class RandomClearing {
         }
     }
 
+    private void setSettlementTerms() {
+        switch (random.nextInt(4)) {
+            case 0 -> send(about("LiquidationFeeRequest").set("liquidationFeePpm", random.nextInt(3_000)));
+            case 1 ->
+                venue.treasury.fundingTerms(
+                        ClearedVenue.symbol(ClearedVenue.PERPETUAL),
+                        Duration.ofHours(1 + random.nextInt(8)),
+                        Duration.ofHours(random.nextInt(3)));
+            case 2 -> venue.treasury.basis(ClearedVenue.symbol(ClearedVenue.FUTURE), random.nextInt(-30_000, 30_000));
+            default -> give("IndexRequest", ClearedVenue.FUTURE, middle[ClearedVenue.FUTURE]);
+        }
+    }
+
+    private void restrictPrices() {
+        switch (random.nextInt(8)) {
+            case 0 -> send(about("ProtectionRequest"));
+            case 1, 2 -> send(about("ProtectionRequest").set("dynamicBand", "2"));
+            case 3 -> send(about("ProtectionRequest").set("dynamicBand", "2").set("auctionSeconds", 60));
+            case 4 -> {
+                send(about("AmendRequest").set("tickSize", 2L * TICKS[instrument]));
+                send(about("AmendRequest").set("tickSize", TICKS[instrument]));
+            }
+            default -> venue.skip(Duration.ofMinutes(20));
+        }
+    }
+
+    private OperatorCommand about(String message) {
+        return OperatorCommand.of(message).set("instrumentId", instrument);
+    }
+
+    /** The exchange may reject it. */
+    private void send(OperatorCommand command) {
+        venue.client.request(() -> session.command(command));
+    }
+
     private MarginTerms terms() {
         int maintenancePpm = 30_000 + random.nextInt(50_000);
         return new MarginTerms(
@@ -136,7 +173,10 @@ final class RandomClearing {
     private void operate() {
         String perpetual = ClearedVenue.symbol(ClearedVenue.PERPETUAL);
         switch (random.nextInt(8)) {
-            case 0 -> venue.treasury.funding(perpetual, BigDecimal.valueOf(random.nextInt(41) - 20, 3));
+            case 0 ->
+                send(OperatorCommand.of("FundingRequest")
+                        .set("instrumentId", ClearedVenue.PERPETUAL)
+                        .set("rate", (random.nextInt(41) - 20) * 1_000_000L));
             case 1 -> {
                 give("IndexRequest", ClearedVenue.PERPETUAL, middle[ClearedVenue.PERPETUAL] + 2);
                 if (venue.feed.ledger().instrument(perpetual).index() != null) {
@@ -147,12 +187,7 @@ final class RandomClearing {
                 venue.treasury.insure(
                         random.nextBoolean() ? perpetual : ClearedVenue.USD, BigDecimal.ONE, Treasury.NO_REFERENCE);
             case 3 -> venue.treasury.feeRates(1, random.nextInt(2_000) - 500, random.nextInt(3_000));
-            default -> {
-                OperatorCommand bust = OperatorCommand.of("TradeBustRequest")
-                        .set("instrumentId", instrument)
-                        .set("tradeId", lastTradeIds[instrument]);
-                venue.client.request(() -> session.command(bust));
-            }
+            default -> send(about("TradeBustRequest").set("tradeId", lastTradeIds[instrument]));
         }
     }
 

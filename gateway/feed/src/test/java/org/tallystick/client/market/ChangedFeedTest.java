@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,8 +41,7 @@ import org.tallystick.testing.Seeded;
 /** The public feed and the saved snapshots of a venue whose instruments and customers come and go. */
 class ChangedFeedTest {
     private static final int USD = 1;
-    private static final ClearingTerms FUTURE = ClearingTerms.derivative(
-            ClearingKind.FUTURE, USD, 0, 0, List.of(new ClearingTerms.Tier(0, 100_000, 50_000)));
+    private static final List<ClearingTerms.Tier> TIERS = List.of(new ClearingTerms.Tier(0, 100_000, 50_000));
 
     private final ReaderState state = new ReaderState();
     private final EngineSession session =
@@ -114,6 +114,7 @@ class ChangedFeedTest {
             ClearedInstrument cleared = feed.ledger().instrument(book.instrumentId());
             all.add(List.of(book.symbol(), book.tickSize(), book.lotSize(), book.phase(), book.upperCollar()));
             all.add(List.of(cleared.symbol(), cleared.contract(), cleared.mark(), cleared.safeguards()));
+            all.add(Arrays.asList(cleared.settlementTerms(), cleared.nextFunding(), book.protection.isAnchored()));
             book.forEachResting(order -> all.add(List.of(order.entryId(), order.price(), order.displayedQty())));
         }
         return all;
@@ -138,7 +139,9 @@ class ChangedFeedTest {
 
     private int list(String symbol) {
         lastId++;
-        session.defineClearedInstrument(lastId, symbol, "", 0, 1, 0, 1, 1, 1_000, FUTURE);
+        ClearingKind kind = lastId % 2 == 0 ? ClearingKind.FUTURE : ClearingKind.PERPETUAL;
+        session.defineClearedInstrument(
+                lastId, symbol, "", 0, 1, 0, 1, 1, 1_000, ClearingTerms.derivative(kind, USD, 0, 0, TIERS));
         session.tradingPhase(lastId, TradingPhase.CONTINUOUS);
         send("MarkRequest", lastId, "price", 1_003);
         send("ProtectionRequest", lastId, "collar", 7);
@@ -154,7 +157,7 @@ class ChangedFeedTest {
         ReplicaBook book = state.feed().market().books().get(random.nextInt(3));
         int id = book.instrumentId();
         long price = (990 + random.nextInt(21)) / book.tickSize() * book.tickSize();
-        switch (random.nextInt(24)) {
+        switch (random.nextInt(32)) {
             case 0 -> {
                 send(random.nextBoolean() ? "DelistRequest" : "FinalPriceRequest", id, "price", price);
                 list(book.symbol());
@@ -166,6 +169,9 @@ class ChangedFeedTest {
                         id,
                         List.of("tickSize", "lotSize", "takerFeePpm").get(random.nextInt(3)),
                         1 + random.nextInt(4));
+            case 7, 8 -> send("IndexRequest", id, "price", price);
+            case 9, 10, 11, 12 -> send("BasisRequest", id, "basisPpm", random.nextInt(-9_000, 9_000));
+            case 13, 14 -> send("FundingTermsRequest", id, "fundingIntervalMs", 60_000 * random.nextInt(3));
             default -> {
                 OrderBuilder order = session.order(id).limit(price);
                 (random.nextBoolean()
@@ -258,6 +264,8 @@ class ChangedFeedTest {
         for (int i = 1; i <= rounds; i++) {
             int id = list("F");
             send("AmendRequest", id, "tickSize", 2);
+            send("IndexRequest", id, "price", 1_000);
+            send("LiquidationFeeRequest", id, "liquidationFeePpm", 1);
             session.order(id).account(1).buy(2).limit(1_000).send();
             session.order(id).account(2).sell(1).limit(1_000).send();
             send("FinalPriceRequest", id, "price", 1_000);

@@ -25,13 +25,14 @@ import org.tallystick.client.market.ReplicaOrder;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.LiquidationReportDecoder;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.node.Durability;
 
-/** What owners, other participants and the public learn of a position that shrinks, is liquidated, or is deleveraged. */
+/** What owners, other participants and the public learn of a position that shrinks, is liquidated, is deleveraged, or expires. */
 @Tag("slow")
 class LiquidationViewTest {
     private static final int ALICE = 0;
@@ -59,7 +60,7 @@ class LiquidationViewTest {
             nextReportSeq = Math.max(1, fromReportSeq);
             if (fromReportSeq == 0) {
                 feed.tap((seq, topic, templateId, buffer, offset, length) -> Stream.of(
-                                "ClosedOut", "Deleveraged", "LiquidationEnded")
+                                "ClosedOut", "Deleveraged", "LiquidationEnded", "DebtChanged", "PositionExpired")
                         .filter(WireSchema.events().message(templateId).name()::equals)
                         .forEach(told::add));
             }
@@ -78,6 +79,7 @@ class LiquidationViewTest {
         @Override
         public void onLiquidationReport(int participantId, LiquidationReportDecoder report) {
             assertEquals(nextReportSeq - 1, report.header().reportSeq());
+            assertEquals(SYMBOL, feed.names().instrument(report.instrumentId()).text());
             told.add(report.positionCause() + " "
                     + Liquidation.of(report, SYMBOL).change());
         }
@@ -130,12 +132,30 @@ class LiquidationViewTest {
         venue.market.treasury().mark(SYMBOL, new BigDecimal("8.00"));
 
         for (List<View> views : List.of(live, List.of(new View(ALICE, 0), new View(BOB, 0), new View(CAROL, 0)))) {
-            views.get(ALICE).assertTold("CLOSE_OUT -200", "ClosedOut");
+            views.get(ALICE).assertTold("DebtChanged", "CLOSE_OUT -200", "ClosedOut", "DebtChanged");
             views.get(BOB).assertTold("DELEVERAGING 200", "Deleveraged");
             views.get(CAROL).assertTold();
         }
         new View(ALICE, next).assertTold("CLOSE_OUT -200");
         new View(ALICE, next + 1).assertTold();
+    }
+
+    @Test
+    void shouldTellOnlyTheOwnerOfADelistedPositionAndItsDebt() {
+        List<View> live = List.of(new View(ALICE, 0), new View(BOB, 0), new View(CAROL, 0));
+        enter(BOB, order -> order.sell(250).limit(10_00));
+        enter(ALICE, order -> order.buy(250).limit(10_00));
+        OperatorCommand delisting = OperatorCommand.of("DelistRequest")
+                .set("instrumentId", Venue.FUTURE)
+                .set("price", 8_00);
+
+        venue.operator.request(() -> venue.operator.session().command(delisting));
+
+        for (List<View> views : List.of(live, List.of(new View(ALICE, 0), new View(BOB, 0), new View(CAROL, 0)))) {
+            views.get(ALICE).assertTold("DebtChanged", "EXPIRY -250", "PositionExpired", "DebtChanged");
+            views.get(BOB).assertTold("EXPIRY 250", "PositionExpired");
+            views.get(CAROL).assertTold();
+        }
     }
 
     private void assertShrinksInItsPlace() {

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tallystick.client.FrameReader;
 import org.tallystick.client.GenesisParameters;
+import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.clearing.ClearingTerms;
@@ -19,6 +20,7 @@ import org.tallystick.codecs.events.MarkSetDecoder;
 import org.tallystick.codecs.events.MarkSetEncoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderEncoder;
+import org.tallystick.codecs.events.ReferencePriceSetDecoder;
 import org.tallystick.codecs.feed.FeedPacketDecoder;
 import org.tallystick.codecs.feed.NewerEventDecoder;
 import org.tallystick.codecs.feed.OwnRecordEncoder;
@@ -30,10 +32,11 @@ import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.MarkKind;
+import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.flow.run.EngineSession;
 
-/** What a reader of schema version 2 finds on the public feed and in a participant's view. */
+/** What a reader of schema version 2 or 3 finds on the public feed and in a participant's view. */
 final class OlderReadersTest {
     private static final int HEADER = MessageHeaderDecoder.ENCODED_LENGTH;
 
@@ -89,6 +92,48 @@ final class OlderReadersTest {
         session.defineInstrument(3, "PERP", "", InstrumentKind.SPOT, 0, 1, 0, 1, 1, 100);
 
         assertEquals(List.of("OrderAccepted", "InstrumentDefined"), items);
+    }
+
+    @Test
+    void shouldMoveAnchoredBandsBackAndSaveNoNewWorkingState() {
+        EngineSession session = publish(5);
+        state.onPacket(packet -> {});
+        session.command(
+                OperatorCommand.of("ProtectionRequest").set("instrumentId", 1).set("dynamicBand", "5"));
+        session.tradingPhase(1, TradingPhase.CONTINUOUS);
+        for (int id = 1; id <= 2; id++) {
+            session.defineAccount(id, 1, "a" + id);
+            session.command(OperatorCommand.of("DepositRequest")
+                    .set("assetId", 2)
+                    .set("accountId", id)
+                    .set("amount", 1_000));
+        }
+        session.order(1).account(1).sell(1).stop(108).reduceOnly().send();
+        session.order(1).account(1).buy(1).limit(108).send();
+        session.order(1).account(2).sell(1).limit(108).send();
+
+        int entriesEnd = state.changedEntries().capacity();
+        DirectBuffer older = state.changedEntries(3);
+        MessageHeaderDecoder header = new MessageHeaderDecoder();
+        assertEquals(
+                NewerEventDecoder.TEMPLATE_ID,
+                header.wrap(older, entriesEnd + 2).templateId());
+        int substitute = entriesEnd + 2 + older.getChar(entriesEnd) + 2;
+        assertEquals(
+                110,
+                new ReferencePriceSetDecoder()
+                        .wrapAndApplyHeader(older, substitute, header)
+                        .price());
+        assertEquals(List.of(Standing.ELECTED, Standing.AT_BAND), List.of(savedStanding(3), savedStanding(4)));
+    }
+
+    private Standing savedStanding(int schemaVersion) {
+        return MarketFeed.restore(state.saveViewOf(1, schemaVersion))
+                .market()
+                .book(1)
+                .waitingOrders()
+                .get(0)
+                .standing();
     }
 
     private EngineSession publish(int rulesVersion) {
