@@ -42,6 +42,7 @@ import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderTermsDecoder;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
+import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.ledger.ClearedInstrument;
@@ -90,13 +91,21 @@ final class Books {
                 .filter(ClearedInstrument::isDerivative)
                 .forEach(instrument -> {
                     books.derivative(instrument.id()).restore(instrument);
-                    books.solvency.derivative(instrument.id()).exposures.restore(instrument);
+                    DerivativeRules rules = books.solvency.derivative(instrument.id());
+                    rules.exposures.restore(instrument);
+                    rules.funding.isContinuous = engine.venue()
+                                    .exchange()
+                                    .instruments()
+                                    .get(instrument.id())
+                                    .phase()
+                            == TradingPhase.CONTINUOUS;
                 });
         SavedSolvency saved = new SavedSolvency(books.solvency);
         engine.writeSnapshot((buffer, offset, length) -> {
-            saved.onRecord(buffer, offset);
             int templateId = books.header.wrap(buffer, offset).templateId();
-            books.customers.learn(new EventFields(WireSchema.snapshot().message(templateId), buffer, offset));
+            EventFields fields = new EventFields(WireSchema.snapshot().message(templateId), buffer, offset);
+            saved.onRecord(fields);
+            books.customers.learn(fields);
         });
         books.checkAtEndOfTransaction();
         return books;
@@ -109,7 +118,7 @@ final class Books {
         EventFields fields = new EventFields(message, event.buffer(), event.offset());
         customers.learn(fields);
         if (Names.isChange(message.templateId())) {
-            change(fields);
+            change(fields, event.header().engineTime());
         }
         solvency.onEvent(fields, event.header());
     }
@@ -123,11 +132,11 @@ final class Books {
         }
     }
 
-    private void change(EventFields event) {
+    private void change(EventFields event, long nowNs) {
         names.follow(event.message().templateId(), event.buffer(), event.offset());
         switch (event.message().templateId()) {
             case InstrumentAmendedDecoder.TEMPLATE_ID ->
-                amend(new InstrumentAmendedDecoder().wrapAndApplyHeader(event.buffer(), event.offset(), header));
+                amend(new InstrumentAmendedDecoder().wrapAndApplyHeader(event.buffer(), event.offset(), header), nowNs);
             case InstrumentDelistedDecoder.TEMPLATE_ID -> delist((int) event.number("instrumentId"));
             case AccountClosedDecoder.TEMPLATE_ID -> {
                 assets.values().forEach(asset -> asset.close(event.accountId()));
@@ -137,20 +146,20 @@ final class Books {
         }
     }
 
-    private void amend(InstrumentAmendedDecoder event) {
+    private void amend(InstrumentAmendedDecoder event, long nowNs) {
         int id = event.instrumentId();
         sizes.of(id);
         sizes.set(id, event.tickSize(), event.lotSize());
         if (derivatives.containsKey(id)) {
             DerivativeBooks derivative = derivative(id);
             derivative.contract = derivative.contract.amended(event);
-            solvency.derivative(id).onAmended(event, derivative.contract, sizes);
+            solvency.derivative(id).onAmended(event, derivative.contract, sizes, nowNs);
         } else if (spot.containsKey(id)) {
             Map<Long, HoldingOrder> kept = ordersOf(id);
             kept.values().forEach(order -> needHold(order, -1));
             spot.put(id, spot.get(id).amended(event));
             kept.forEach((orderId, order) -> {
-                sizes.check("order ", orderId, id, order.limit, order.leavesQty);
+                sizes.checkKept(orderId, id, order.limit, order.leavesQty);
                 needHold(order, 1);
             });
         }
@@ -187,7 +196,8 @@ final class Books {
                         .onPosition(position);
             case MarkSetDecoder.TEMPLATE_ID -> {
                 MarkSetDecoder mark = new MarkSetDecoder().wrapAndApplyHeader(buffer, offset, header);
-                derivative(mark.instrumentId()).onMark(mark);
+                derivative(mark.instrumentId())
+                        .onMark(mark.price(), FundingRules.perLot(new EventFields(message, buffer, offset)));
             }
             case RunSettledDecoder.TEMPLATE_ID -> {
                 RunSettledDecoder sums = new RunSettledDecoder().wrapAndApplyHeader(buffer, offset, header);
@@ -211,6 +221,7 @@ final class Books {
         } else if (message.field("decimals") != null) {
             int id = (int) number.applyAsLong("assetId");
             assets.put(id, new AssetBooks(names.asset(id), names));
+            solvency.defineAsset(id, assets.get(id));
         } else if (message.field("quoteAssetId") != null) {
             ClearingTermsDecoder terms = new ClearingTermsDecoder()
                     .wrap(buffer, body + message.field("multiplier").offset());
@@ -237,7 +248,7 @@ final class Books {
                         baseDecimals));
         if (terms.isDerivative()) {
             derivatives.put(id, new DerivativeBooks(id, contract, quote, names));
-            solvency.define(id, contract, quote);
+            solvency.define(id, contract);
         } else {
             spot.put(id, contract);
         }
@@ -373,6 +384,7 @@ final class Books {
     }
 
     void checkAtEndOfTransaction() {
+        sizes.checkAtEndOfTransaction();
         changedDerivatives.forEach(DerivativeBooks::checkAtEndOfTransaction);
         changedAssets.forEach(AssetBooks::checkAtEndOfTransaction);
         changedDerivatives.clear();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.LedgerAccount;
@@ -16,14 +17,16 @@ import org.tallystick.codecs.types.LedgerAccount;
 /** Holds the cash of the accounts in one asset against their exposures in all its derivatives. */
 final class Cover {
     final AssetBooks asset;
+    final DebtRules debts;
 
     private final Names names;
     private final Int2ObjectHashMap<List<Exposure>> byAccount = new Int2ObjectHashMap<>();
     private final Set<Integer> touched = new TreeSet<>();
 
-    Cover(AssetBooks asset, Names names) {
+    Cover(AssetBooks asset, Names names, IntPredicate hasFund) {
         this.asset = asset;
         this.names = names;
+        debts = new DebtRules(this, names, hasFund);
     }
 
     Exposure open(int accountId, Valuation valuation) {
@@ -42,13 +45,28 @@ final class Cover {
 
     /** The account's cash or one of its exposures changes in this transaction. */
     void touch(int accountId) {
-        if (byAccount.containsKey(accountId)) {
+        if (byAccount.containsKey(accountId) || debts.isDebtor(accountId)) {
             touched.add(accountId);
         }
     }
 
     boolean isFlat(int accountId) {
-        return byAccount.getOrDefault(accountId, List.of()).stream().allMatch(Exposure::isEmpty);
+        return of(accountId).stream().allMatch(Exposure::isEmpty);
+    }
+
+    List<Exposure> of(int accountId) {
+        return byAccount.getOrDefault(accountId, List.of());
+    }
+
+    /** No money, position or counted order. */
+    boolean hasNothing(int accountId) {
+        return cash(accountId).signum() == 0
+                && asset.balance(LedgerAccount.HOLD, accountId) == 0
+                && sum(accountId, Exposure::margin).signum() == 0;
+    }
+
+    BigInteger available(int accountId) {
+        return cash(accountId).subtract(sum(accountId, Exposure::margin));
     }
 
     BigInteger cash(int accountId) {
@@ -71,7 +89,7 @@ final class Cover {
 
     private BigInteger sum(int accountId, Function<Exposure, BigInteger> figure) {
         BigInteger sum = ZERO;
-        for (Exposure each : byAccount.getOrDefault(accountId, List.of())) {
+        for (Exposure each : of(accountId)) {
             sum = sum.add(figure.apply(each));
         }
         return sum;
@@ -84,6 +102,8 @@ final class Cover {
     void endTransaction(boolean isChecked) {
         if (isChecked) {
             touched.forEach(this::check);
+            debts.checkStated();
+            touched.forEach(debts::checkCollected);
         }
         touched.clear();
     }

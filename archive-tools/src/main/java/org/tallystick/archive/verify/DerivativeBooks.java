@@ -13,7 +13,6 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
-import org.tallystick.codecs.events.MarkSetDecoder;
 import org.tallystick.codecs.events.PositionChangedDecoder;
 import org.tallystick.codecs.events.RunSettledDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
@@ -122,19 +121,18 @@ final class DerivativeBooks {
         }
     }
 
-    /** A settlement cycle begins: every position is settled at the mark price. */
-    void onMark(MarkSetDecoder event) {
+    /** A settlement cycle begins: every position is settled at the mark price, with the {@link FundingRules#perLot}. */
+    void onMark(long price, BigInteger funding) {
         checkNoRun();
         run = new Run();
-        BigInteger funding = wide(event.buffer(), event.offset() + MarkSetDecoder.fundingPerLotEncodingOffset());
-        BigInteger perLot = valueOfLot(event.price());
+        BigInteger perLot = valueOfLot(price);
         for (int accountId : List.copyOf(positions.keySet())) {
             Position position = positions.get(accountId);
             BigInteger lots = lots(position.quantity);
             BigInteger unsettled = lots.multiply(perLot).subtract(position.settledValue);
             add(accountId, ZERO, unsettled);
             if (accountId != Contract.HOUSE) {
-                BigInteger due = unsettled.subtract(lots.multiply(funding));
+                BigInteger due = unsettled.subtract(FundingRules.owedBy(lots, funding));
                 run.settle(accountId, due.negate());
                 run.gains = run.gains.add(due.max(ZERO));
                 run.losses = run.losses.subtract(due.min(ZERO));

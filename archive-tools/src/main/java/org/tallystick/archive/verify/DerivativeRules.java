@@ -1,16 +1,22 @@
 package org.tallystick.archive.verify;
 
 import static java.math.BigInteger.valueOf;
+import static org.tallystick.codecs.Rules.Feature.FAIR_CLEARING;
+import static org.tallystick.codecs.Rules.Feature.LASTING_STOPS;
+import static org.tallystick.codecs.Rules.Feature.SOLVENCY;
 
 import java.math.BigInteger;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TradeSideDecoder;
 import org.tallystick.codecs.schema.OrderNumber;
+import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderTermsDecoder;
@@ -19,22 +25,26 @@ import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
+import org.tallystick.codecs.types.TradingPhase;
 
-/** Checks the events of one derivative against version 4 of the rules. Under version 3 it only follows them, for the upgrade. */
+/** Checks the events of one derivative against the rules in force. Under version 3 it only follows them, for the upgrade. */
 final class DerivativeRules {
     final Exposures exposures;
     final Valuation valuation;
     final PriceRules prices;
     final RunRules runs;
+    final FundingRules funding;
+    boolean isExpired;
 
-    private final BooleanSupplier inForce;
+    private final Predicate<Rules.Feature> inForce;
 
-    DerivativeRules(Valuation valuation, Cover cover, BooleanSupplier inForce) {
+    DerivativeRules(Valuation valuation, Cover cover, Predicate<Rules.Feature> inForce) {
         this.valuation = valuation;
         this.inForce = inForce;
         exposures = new Exposures(valuation, cover);
         prices = new PriceRules(valuation);
-        runs = new RunRules(exposures);
+        runs = new RunRules(exposures, inForce);
+        funding = new FundingRules(valuation, prices, cover.asset);
     }
 
     void onTerms(MarginTerms terms) {
@@ -42,40 +52,94 @@ final class DerivativeRules {
         prices.maxPriceAgeMs = terms.maxPriceAgeMs();
     }
 
-    void onAmended(InstrumentAmendedDecoder event, Contract contract, TicksAndLots sizes) {
+    void onTerms(SettlementTerms terms, long nowNs) {
+        int oldIntervalMs = valuation.terms.fundingIntervalMs();
+        valuation.amend(terms);
+        funding.onTerms(oldIntervalMs, nowNs);
+    }
+
+    void onPhase(TradingPhase phase, long nowNs) {
+        funding.accrue(nowNs);
+        funding.isContinuous = phase == TradingPhase.CONTINUOUS;
+    }
+
+    void onAmended(InstrumentAmendedDecoder event, Contract contract, TicksAndLots sizes, long nowNs) {
+        funding.accrue(nowNs);
         Contract.Units old = valuation.units;
         valuation.define(event.symbol(), contract);
         prices.onAmended(event, old.tickSize());
+        funding.onAmended(old.tickSize(), event.indexPrice());
         exposures.all().forEach(each -> each.convert(old, sizes));
         exposures.touchAll();
     }
 
     void onIndex(long price, long nowNs) {
         prices.hasIndex = true;
-        prices.onOutsidePrice(OutsidePrice.INDEX, valuation.ticks(price), nowNs);
+        funding.onIndex(valuation.ticks(price), nowNs);
+        if (inForce.test(SOLVENCY)) {
+            prices.onOutsidePrice(OutsidePrice.INDEX, valuation.ticks(price), nowNs);
+        }
     }
 
     void onMark(EventFields event, long nowNs) {
         long mark = valuation.ticks(event.number("price"));
         MarkKind kind = MarkKind.get((short) event.number("markKind"));
-        if (inForce.getAsBoolean()) {
-            runs.checkEnded();
+        funding.accrue(nowNs);
+        if (inForce.test(SOLVENCY)) {
+            runs.checkEnded(kind);
             prices.onMark(kind, mark, nowNs);
         }
+        if (inForce.test(FAIR_CLEARING)) {
+            checkFairMark(event, kind, mark, nowNs);
+        }
         valuation.mark = mark;
-        prices.hasIndex &= kind != MarkKind.FINAL;
-        if (inForce.getAsBoolean()) {
-            runs.begin(kind, event.exact("fundingPerLot"));
+        if (kind == MarkKind.FUNDING) {
+            funding.onPaid(nowNs);
+        } else if (kind == MarkKind.FINAL) {
+            isExpired = true;
+            prices.hasIndex = false;
+            funding.onExpiry();
+        }
+        if (inForce.test(SOLVENCY)) {
+            runs.begin(kind, FundingRules.perLot(event));
         }
         exposures.settle();
+    }
+
+    private void checkFairMark(EventFields event, MarkKind kind, long mark, long nowNs) {
+        if (kind == MarkKind.FUNDING) {
+            funding.checkPayment(event, nowNs);
+            if (exposures.all().stream().anyMatch(each -> each.unsettledLoss().signum() != 0)) {
+                throw Imbalance.ofRule(
+                        "funding is mixed with unsettled amounts", "that a PRE_FUNDING cycle settles them first");
+            }
+            return;
+        }
+        funding.expectPerLot(event, BigInteger.ZERO);
+        // Without positions, a delisting needs no price, and takes the mark.
+        if (kind == MarkKind.FINAL
+                && (mark != valuation.mark || exposures.all().stream().anyMatch(each -> each.lots.signum() != 0))) {
+            prices.onOutsidePrice(OutsidePrice.FINAL, mark, nowNs);
+        }
+    }
+
+    void onUnpaid(EventFields event) {
+        if (inForce.test(FAIR_CLEARING)) {
+            exposures.cover.debts.onUnpaid(
+                    event.accountId(),
+                    valuation.instrumentId,
+                    event.exact("due").subtract(event.exact("paid")));
+        }
     }
 
     void onPosition(EventFields event) {
         BigInteger lots = valuation.lots(event.exact("change"));
         long ticks = valuation.ticks(event.number("price"));
         PositionCause cause = PositionCause.get((short) event.number("positionCause"));
-        if (inForce.getAsBoolean() && (cause == PositionCause.CLOSE_OUT || cause == PositionCause.DELEVERAGING)) {
-            runs.onMove(event.accountId(), lots, ticks);
+        if (inForce.test(SOLVENCY) && (cause == PositionCause.CLOSE_OUT || cause == PositionCause.DELEVERAGING)) {
+            runs.onMove(event.accountId(), lots, ticks, "a liquidation or deleveraging");
+        } else if (inForce.test(FAIR_CLEARING) && cause == PositionCause.EXPIRY) {
+            runs.onMove(event.accountId(), lots, ticks, "a PositionExpired");
         }
         Exposure exposure = exposures.of(event.accountId());
         exposure.lots = exposure.lots.add(lots);
@@ -104,12 +168,12 @@ final class DerivativeRules {
         return valuation.lots(valueOf(side == Side.BUY ? quantity : -quantity));
     }
 
-    void checkAccepted(OrderStateDecoder order, OrderTermsDecoder terms, long nowNs) {
+    void checkAccepted(OrderStateDecoder order, OrderTermsDecoder terms, boolean mustFit) {
         Exposure exposure = exposures.of(order.accountId());
         BigInteger lots = lots(order.side(), order.leavesQty());
         if (order.accountId() == Contract.HOUSE) {
-            runs.onHouseOrder(order.price());
-        } else if (prices.isStale(nowNs) && Exposure.counts(standing(terms)) && !exposure.isReducedBy(lots)) {
+            runs.onHouseOrder(order.price(), lots.negate());
+        } else if (mustFit && Exposure.counts(standing(terms)) && !exposure.isReducedBy(lots)) {
             throw notReducing(
                     "while prices are stale, order " + OrderNumber.text(order.orderId()) + " is accepted for",
                     lots,
@@ -117,10 +181,32 @@ final class DerivativeRules {
         }
     }
 
+    /** The order is still recorded as live. */
+    void checkCancelled(CancelReason reason, OrderStateDecoder order) {
+        if (inForce.test(LASTING_STOPS) && (reason == CancelReason.CLOSE_OUT || reason == CancelReason.DELEVERAGED)) {
+            Exposure exposure = exposures.of(order.accountId());
+            Exposure.LiveOrder live = exposure.orders.get(order.orderId());
+            if (live != null && live.protects(exposure.lots) && !live.isCounted()) {
+                throw Imbalance.ofRule(
+                        "the reduce-only order " + OrderNumber.text(order.orderId()) + " is cancelled",
+                        "that it stays, for the position of " + valuation.quantity(exposure.lots));
+            }
+        }
+    }
+
+    /** An untriggered order also covers what counted orders will add, unless it is the leg of an older, live entry. */
+    private boolean coversEntries(OrderStateDecoder order, OrderTermsDecoder terms) {
+        return inForce.test(LASTING_STOPS)
+                && standing(terms) == Standing.SLEEPING
+                && (terms.bracketOrderId() == OrderTermsDecoder.bracketOrderIdNullValue()
+                        || terms.bracketOrderId() > order.orderId());
+    }
+
     void checkRestated(RestateReason reason, OrderStateDecoder order, OrderTermsDecoder terms) {
         boolean isBuy = order.side() == Side.BUY;
         if (reason == RestateReason.POSITION_REDUCED) {
-            BigInteger position = exposures.of(order.accountId()).lots;
+            Exposure exposure = exposures.of(order.accountId());
+            BigInteger position = coversEntries(order, terms) ? exposure.withOrders(isBuy ? -1 : 1) : exposure.lots;
             exposures.expectLots(
                     "the rest of the reduce-only order",
                     valueOf(order.leavesQty()),
@@ -147,7 +233,7 @@ final class DerivativeRules {
         if (order == null) {
             throw new Imbalance("order " + OrderNumber.text(filled.orderId()) + " trades", "a live order");
         }
-        if (order.isReduceOnly() && inForce.getAsBoolean() && !exposure.isReducedBy(lots(side, quantity))) {
+        if (order.isReduceOnly() && inForce.test(SOLVENCY) && !exposure.isReducedBy(lots(side, quantity))) {
             throw notReducing(
                     "the reduce-only order " + OrderNumber.text(filled.orderId()) + " trades",
                     lots(side, quantity),
@@ -167,9 +253,10 @@ final class DerivativeRules {
     }
 
     void endTransaction() {
-        if (inForce.getAsBoolean()) {
+        if (inForce.test(SOLVENCY)) {
             checkHouse();
-            runs.checkEnded();
+            runs.checkEnded(MarkKind.NULL_VAL);
+            funding.checkForecast();
             prices.checkBand(valuation.mark);
             exposures.changed().forEach(this::checkFollowing);
         }
@@ -194,7 +281,9 @@ final class DerivativeRules {
 
     private void checkFollowing(Exposure exposure) {
         exposure.following.forEach((orderId, order) -> {
-            if (!exposure.isReducedBy(order.lots())) {
+            boolean mayPrecede = inForce.test(LASTING_STOPS)
+                    && (order.standing() == Standing.SLEEPING || order.standing() == Standing.ELECTED);
+            if (!mayPrecede && !exposure.isReducedBy(order.lots())) {
                 throw notReducing(
                         "the reduce-only order " + OrderNumber.text(orderId) + " stays open for",
                         order.lots(),

@@ -4,6 +4,7 @@ import static java.math.BigInteger.valueOf;
 
 import java.math.BigInteger;
 import org.agrona.DirectBuffer;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.schema.Scale;
 import org.tallystick.codecs.schema.WireField;
@@ -15,12 +16,25 @@ record EventFields(WireMessage message, DirectBuffer buffer, int offset) {
         return field(name).number(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH);
     }
 
+    /** For a field that the event may end before. */
+    long numberOr(String name, long otherwise) {
+        return Scale.isThere(message.field(name), WireMessage.blockLength(buffer, offset)) ? number(name) : otherwise;
+    }
+
     int participantId() {
         return (int) number("participantId");
     }
 
     int accountId() {
         return (int) number("accountId");
+    }
+
+    SettlementTerms settlementTerms() {
+        return new SettlementTerms(
+                (int) number("liquidationFeePpm"),
+                (int) number("fundingPeriodMs"),
+                (int) number("fundingIntervalMs"),
+                (int) number("basisPpm"));
     }
 
     /** A number of any width. */

@@ -27,7 +27,16 @@ final class Exposure {
     private List<Shock> shocks;
 
     /** Its lots are negative for a sell, and its limit may be {@link Valuation#NONE}. */
-    record LiveOrder(BigInteger lots, long limit, Standing standing, boolean isReduceOnly) {}
+    record LiveOrder(BigInteger lots, long limit, Standing standing, boolean isReduceOnly) {
+        boolean isCounted() {
+            return counts(standing) && limit != Valuation.NONE;
+        }
+
+        /** Whether it is a reduce-only order against a position. */
+        boolean protects(BigInteger position) {
+            return isReduceOnly && lots.signum() == -position.signum();
+        }
+    }
 
     /** What the counted orders lose against one price. It is kept as a sum, since an account may have very many. */
     private final class Shock {
@@ -44,7 +53,7 @@ final class Exposure {
         }
 
         private BigInteger lossOf(LiveOrder order) {
-            return order == null || !counts(order.standing) || order.limit == Valuation.NONE
+            return order == null || !order.isCounted()
                     ? ZERO
                     : valuation
                             .value(order.lots, valueOf(order.limit).subtract(price))
@@ -63,7 +72,10 @@ final class Exposure {
 
     /** Whether an order in this working state needs funds. */
     static boolean counts(Standing standing) {
-        return standing != Standing.SLEEPING && standing != Standing.ELECTED && standing != Standing.HELD;
+        return standing != Standing.SLEEPING
+                && standing != Standing.ELECTED
+                && standing != Standing.HELD
+                && standing != Standing.AT_BAND;
     }
 
     /** Records an order's working state. One without lots has ended. */
@@ -93,7 +105,7 @@ final class Exposure {
         new TreeMap<>(orders).forEach((orderId, order) -> {
             long price = order.limit * old.tickSize();
             long quantity = order.lots.longValueExact() * old.lotSize();
-            sizes.check("order ", orderId, valuation.instrumentId, price, Math.abs(quantity));
+            sizes.checkKept(orderId, valuation.instrumentId, price, Math.abs(quantity));
             put(
                     orderId,
                     new LiveOrder(
@@ -121,6 +133,22 @@ final class Exposure {
             shocks = List.of(new Shock(step.negate()), new Shock(step));
         }
         return shocks.get(0).loss().max(shocks.get(1).loss()).max(ZERO);
+    }
+
+    /** The position if all counted buys (1) or sells (-1) filled. */
+    BigInteger withOrders(int direction) {
+        return orders.values().stream()
+                .filter(order -> order.isCounted() && order.lots.signum() == direction)
+                .map(LiveOrder::lots)
+                .reduce(lots, BigInteger::add);
+    }
+
+    /** Initial margin, order losses and unsettled loss. It visits every order. */
+    BigInteger margin() {
+        return valuation
+                .initialMargin(withOrders(1).max(withOrders(-1).negate()))
+                .add(new Shock(ZERO).orderLoss)
+                .add(unsettledLoss().max(ZERO));
     }
 
     /** Whether so many signed lots oppose the position, and do not exceed it. */

@@ -35,6 +35,14 @@ final class PriceRules {
         maxJump = maxJumpPpm;
     }
 
+    boolean isGuarded() {
+        return maxJump >= 0;
+    }
+
+    long anchor() {
+        return anchor;
+    }
+
     void restore(SafeguardsRecordDecoder saved) {
         maxJump = saved.maxJump();
         maxPriceAgeMs = saved.maxPriceAgeMs();
@@ -50,24 +58,29 @@ final class PriceRules {
         held = valuation.rounded("the held price", held * oldTick, event.heldPrice());
     }
 
-    /** An index or a given mark was accepted. */
+    /** An index, a given mark or a guarded final price was accepted. */
     void onOutsidePrice(OutsidePrice kind, long price, long nowNs) {
         boolean mayBeConfirmed = held != Valuation.NONE && kind == heldKind && !jumps(held, price);
-        if (jumps(anchor, price) && !mayBeConfirmed) {
+        long next = anchorOf(kind, price);
+        if (jumps(anchor, next) && !mayBeConfirmed) {
             throw Imbalance.ofRule(
-                    "the price jumps from " + valuation.price(anchor) + " to " + valuation.price(price),
+                    "the price jumps from " + valuation.price(anchor) + " to " + valuation.price(next),
                     "that the price guard holds it first");
         }
-        anchor = price;
+        anchor = next;
         anchorNs = nowNs;
         held = Valuation.NONE;
+    }
+
+    private long anchorOf(OutsidePrice kind, long price) {
+        return kind == OutsidePrice.INDEX ? valuation.withBasis(price) : price;
     }
 
     void onHeld(PriceHeldDecoder event) {
         held = valuation.ticks(event.price());
         heldKind = event.heldKind();
         expect("the anchor", valuation.ticks(event.anchorPrice()), anchor);
-        if (!jumps(anchor, held)) {
+        if (!jumps(anchor, anchorOf(heldKind, held))) {
             throw Imbalance.ofRule(
                     "the price " + valuation.price(held) + " is held",
                     "that the price guard accepts it after " + valuation.price(anchor));
@@ -75,7 +88,7 @@ final class PriceRules {
     }
 
     private boolean jumps(long from, long to) {
-        return maxJump >= 0
+        return isGuarded()
                 && from != Valuation.NONE
                 && valueOf(Math.abs(to - from))
                                 .compareTo(Valuation.share(from, maxJump).max(ONE))
@@ -91,7 +104,7 @@ final class PriceRules {
                 onOutsidePrice(OutsidePrice.MARK, mark, nowNs);
             }
             case FINAL -> {
-                // Neither band nor guard applies.
+                // The band does not apply, and the guard only from version 5 of the rules.
             }
             case COMPUTED, TIMED -> checkBand(mark);
             default -> expect("the mark", mark, withinBand(valuation.mark));

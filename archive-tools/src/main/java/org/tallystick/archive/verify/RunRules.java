@@ -15,6 +15,8 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.codecs.types.LedgerAccount;
@@ -29,23 +31,25 @@ final class RunRules {
     private static final String POSITION = "position";
 
     final DailyBudget budget = new DailyBudget();
+    final Refunds refunds;
 
     private final Exposures exposures;
     private final Valuation valuation;
     private final Cover cover;
+    private final Predicate<Rules.Feature> inForce;
 
     /** What accounts have yet to pay: first their losses, then their charges. */
     private final NavigableMap<Integer, BigInteger> payments = new TreeMap<>();
 
     private final Deque<Liquidation> liquidations = new ArrayDeque<>();
 
-    /** The changes of positions that the last liquidation or deleveraging calls for. */
+    /** The changes of positions that the last liquidation, deleveraging or expiry calls for. */
     private final List<Move> moves = new ArrayList<>();
 
     /** The orders that must be cancelled, by order id. */
     private final Map<Long, Exposure> doomedOrders = new TreeMap<>();
 
-    private boolean isFinal;
+    private MarkKind cycle = MarkKind.NULL_VAL;
 
     /** Null unless the liquidation account has a position to close. */
     private Unwinding unwinding;
@@ -70,8 +74,9 @@ final class RunRules {
         final long price;
         final long limit;
         BigInteger deleveraged = ZERO;
+        boolean hasOrder;
 
-        /** Null until the liquidation account's order has ended, since its trades change positions and cash. */
+        /** Null until the liquidation account's orders have ended, since their trades change positions and cash. */
         private Queue<Counterparty> queue;
 
         Unwinding(BigInteger lots, BigInteger charges, long nowNs) {
@@ -85,6 +90,21 @@ final class RunRules {
             limit = valuation.worsened(lots, paidTicks.add(allowance.divide(perTick)));
         }
 
+        /** The signed lots that can close at a price beyond the limit, so that the whole costs no more than at the limit. */
+        BigInteger paidBySavings(long ticks) {
+            Exposure house = exposures.house;
+            BigInteger direction = valueOf(lots.signum());
+            BigInteger extraPerLot = valuation.value(direction, valueOf(limit - ticks));
+            if (extraPerLot.signum() <= 0 || !valuation.hasRefunds()) {
+                return ZERO;
+            }
+            BigInteger allowed = valuation.value(lots.subtract(house.lots), valueOf(valuation.mark - limit));
+            return allowed.subtract(house.unsettledLoss())
+                    .divide(extraPerLot)
+                    .min(house.lots.abs())
+                    .multiply(direction);
+        }
+
         Counterparty next() {
             if (queue == null) {
                 queue = new PriorityQueue<>(Counterparty::rank);
@@ -96,7 +116,9 @@ final class RunRules {
         }
     }
 
-    RunRules(Exposures exposures) {
+    RunRules(Exposures exposures, Predicate<Rules.Feature> inForce) {
+        this.inForce = inForce;
+        refunds = new Refunds(exposures);
         this.exposures = exposures;
         valuation = exposures.valuation;
         cover = exposures.cover;
@@ -104,9 +126,9 @@ final class RunRules {
 
     /** The valuation has the new mark, and the positions are not yet settled. */
     void begin(MarkKind kind, BigInteger fundingPerLot) {
-        isFinal = kind == MarkKind.FINAL;
+        cycle = kind;
         for (Exposure each : exposures.all()) {
-            BigInteger loss = each.unsettledLoss().add(each.lots.multiply(fundingPerLot));
+            BigInteger loss = each.unsettledLoss().add(FundingRules.owedBy(each.lots, fundingPerLot));
             if (loss.signum() > 0) {
                 expectPayment(each.accountId, loss.min(cover.spare(each)));
             }
@@ -131,7 +153,7 @@ final class RunRules {
 
     void onSettled(long nowNs) {
         checkBooked();
-        if (isFinal) {
+        if (cycle == MarkKind.FINAL || cycle == MarkKind.PRE_FUNDING) {
             return;
         }
         BigInteger houseLots = exposures.house.lots;
@@ -140,11 +162,14 @@ final class RunRules {
             Liquidation due = each.lots.signum() == 0 ? null : liquidationOf(each);
             if (due != null) {
                 liquidations.add(due);
+                refunds.onCharge(each.accountId, due.lots, due.charge);
                 houseLots = houseLots.add(due.lots);
                 charges = charges.add(due.charge);
             }
         }
-        if (houseLots.signum() != 0) {
+        if (houseLots.signum() == 0) {
+            refunds.share();
+        } else {
             unwinding = new Unwinding(houseLots, charges, nowNs);
         }
     }
@@ -192,20 +217,39 @@ final class RunRules {
         exposures.expectLots("the liquidated quantity", event.exact("closed"), due.lots);
         exposures.expectAmount("the charge", event.exact("charge"), due.charge);
         expectPayment(event.accountId(), due.charge);
-        expectMoveToHouse(due.exposure, due.lots, valuation.mark);
+        expectMoveToHouse(due.exposure, due.lots, valuation.mark, false);
     }
 
-    private void expectMoveToHouse(Exposure from, BigInteger lots, long ticks) {
+    private void expectMoveToHouse(Exposure from, BigInteger lots, long ticks, boolean keepsCounted) {
         moves.add(new Move(from.accountId, lots.negate(), ticks));
         moves.add(new Move(Contract.HOUSE, lots, ticks));
-        from.orders.keySet().forEach(orderId -> doomedOrders.put(orderId, from));
+        BigInteger rest = from.lots.subtract(lots);
+        from.orders.forEach((orderId, order) -> {
+            boolean mayStay = inForce.test(Rules.Feature.LASTING_STOPS)
+                    && order.protects(rest)
+                    && (keepsCounted || !order.isCounted());
+            if (!mayStay) {
+                doomedOrders.put(orderId, from);
+            }
+        });
     }
 
-    /** A position changes by liquidation or deleveraging. */
-    void onMove(int accountId, BigInteger lots, long ticks) {
+    void onExpired(EventFields event) {
+        checkBooked();
+        if (cycle != MarkKind.FINAL) {
+            throw Imbalance.ofRule("a position in " + valuation.symbol + " expires", "a final price before it");
+        }
+        BigInteger lots = exposures.of(event.accountId()).lots;
+        exposures.expectTicks("the final price", event.number(PRICE), valuation.mark);
+        exposures.expectLots("the expired position", event.exact(POSITION), lots);
+        moves.add(new Move(event.accountId(), lots.negate(), valuation.mark));
+    }
+
+    /** A position changes without a trade, which the named event must have announced. */
+    void onMove(int accountId, BigInteger lots, long ticks, String announcement) {
         Move move = new Move(accountId, lots, ticks);
         if (!moves.remove(move)) {
-            throw Imbalance.ofRule(text(move) + " without a trade", "a liquidation or deleveraging that states this");
+            throw Imbalance.ofRule(text(move) + " without a trade", announcement + " that states this");
         }
     }
 
@@ -214,8 +258,18 @@ final class RunRules {
                 + " at " + valuation.price(move.ticks);
     }
 
-    void onHouseOrder(long limitPrice) {
-        exposures.expectTicks("the limit of the liquidation order", limitPrice, unwinding().limit);
+    /** The lots have the sign of the position that the order closes. */
+    void onHouseOrder(long limitPrice, BigInteger lots) {
+        BigInteger due = unwinding().lots;
+        if (unwinding.hasOrder) {
+            due = unwinding.paidBySavings(valuation.ticks(limitPrice));
+        } else {
+            exposures.expectTicks("the limit of the liquidation order", limitPrice, unwinding.limit);
+        }
+        unwinding.hasOrder = true;
+        BigInteger most = valuation.mostLots();
+        Imbalance.expect(
+                "what the liquidation order closes", lots, due.min(most).max(most.negate()), valuation::quantity);
     }
 
     void onDeleveraged(EventFields event) {
@@ -236,7 +290,7 @@ final class RunRules {
         exposures.expectLots("the deleveraged quantity", event.exact("closed"), lots);
         exposures.expectAmount("the spare cash", event.exact("spare"), due.spare);
         unwinding.deleveraged = unwinding.deleveraged.subtract(lots);
-        expectMoveToHouse(due.exposure, lots, unwinding.price);
+        expectMoveToHouse(due.exposure, lots, unwinding.price, true);
     }
 
     /** The common insurance fund has topped up the instrument's fund. */
@@ -264,6 +318,7 @@ final class RunRules {
         exposures.expectAmount("the budget spent", event.exact("spent"), spent);
         exposures.expectAmount(
                 "the budget spent today", event.exact("spentToday"), valueOf(budget.spend(spent.longValueExact())));
+        refunds.share();
         unwinding = null;
     }
 
@@ -297,12 +352,16 @@ final class RunRules {
         }
     }
 
-    /** Before the next settlement cycle, and at the end of a transaction. */
-    void checkEnded() {
+    /** Before the next settlement cycle, and with {@code NULL_VAL} at the end of a transaction. */
+    void checkEnded(MarkKind next) {
+        if (cycle == MarkKind.PRE_FUNDING && next != MarkKind.FUNDING) {
+            throw Imbalance.ofRule("a PRE_FUNDING cycle of " + valuation.symbol + " stands alone", "funding after it");
+        }
         checkLiquidated();
         if (unwinding != null) {
             throw Imbalance.ofRule("a liquidation in " + valuation.symbol + " has not ended", "its sums");
         }
+        refunds.checkPaid();
         doomedOrders.forEach((orderId, exposure) -> {
             if (exposure.orders.containsKey(orderId)) {
                 throw Imbalance.ofRule(

@@ -4,24 +4,31 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.events.ClockResetDecoder;
 import org.tallystick.codecs.events.ClosedOutDecoder;
+import org.tallystick.codecs.events.DebtChangedDecoder;
 import org.tallystick.codecs.events.DeleveragedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.FundingForecastDecoder;
 import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.IndexSetDecoder;
 import org.tallystick.codecs.events.LiquidationBudgetSetDecoder;
 import org.tallystick.codecs.events.LiquidationEndedDecoder;
+import org.tallystick.codecs.events.LossUnpaidDecoder;
 import org.tallystick.codecs.events.MarginTermsSetDecoder;
 import org.tallystick.codecs.events.MarkSetDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
+import org.tallystick.codecs.events.OrderCancelledDecoder;
 import org.tallystick.codecs.events.OrderRestatedDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
+import org.tallystick.codecs.events.PhaseChangedDecoder;
 import org.tallystick.codecs.events.PositionChangedDecoder;
+import org.tallystick.codecs.events.PositionExpiredDecoder;
 import org.tallystick.codecs.events.PriceGuardSetDecoder;
 import org.tallystick.codecs.events.PriceHeldDecoder;
 import org.tallystick.codecs.events.ReferencesForgottenDecoder;
@@ -29,18 +36,21 @@ import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.events.RunSettledDecoder;
 import org.tallystick.codecs.events.SessionCreatedDecoder;
 import org.tallystick.codecs.events.SessionRemovedDecoder;
+import org.tallystick.codecs.events.SettlementTermsSetDecoder;
 import org.tallystick.codecs.events.ShardDifferenceChangedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.OrderView;
+import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.OrderTermsDecoder;
 import org.tallystick.codecs.types.RestateReason;
+import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.codecs.types.TransferKind;
 
 /**
- * Checks from the events alone what version 4 of {@code docs/reference/clearing.md} adds, and throws an {@link Imbalance} where one breaks
+ * Checks from the events alone what versions 4 and 5 of {@code docs/reference/clearing.md} add, and throws an {@link Imbalance} where one breaks
  * a rule. It sees each event after the ledger has booked it.
  */
 final class Solvency {
@@ -55,7 +65,9 @@ final class Solvency {
     private final OrderView view = new OrderView();
     private final TradeDecoder trade = new TradeDecoder();
     private final TransferBookedDecoder transfer = new TransferBookedDecoder();
+    private Rules rules = new Rules(MessageLimits.MIN_RULES_VERSION);
     private boolean isInForce;
+    private int previousTemplateId;
 
     Solvency(Names names) {
         this.names = names;
@@ -69,9 +81,27 @@ final class Solvency {
                 || templateId == SessionRemovedDecoder.TEMPLATE_ID;
     }
 
-    void define(int id, Contract contract, AssetBooks quote) {
-        Cover cover = covers.computeIfAbsent(contract.terms().quoteAssetId(), assetId -> new Cover(quote, names));
-        derivatives.put(id, new DerivativeRules(new Valuation(id, names.symbol(id), contract), cover, () -> isInForce));
+    void defineAsset(int assetId, AssetBooks asset) {
+        covers.put(
+                assetId, new Cover(asset, names, id -> derivatives.containsKey(id) && !derivatives.get(id).isExpired));
+    }
+
+    /** That of an asset, which this transaction changes. */
+    Cover cover(int assetId) {
+        Cover cover = covers.get(assetId);
+        if (cover == null) {
+            throw new Imbalance("it names the asset " + assetId, "one that was defined");
+        }
+        changedCovers.add(cover);
+        return cover;
+    }
+
+    void define(int id, Contract contract) {
+        Cover cover = cover(contract.terms().quoteAssetId());
+        derivatives.put(
+                id,
+                new DerivativeRules(
+                        new Valuation(id, names.symbol(id), contract), cover, feature -> rules.has(feature)));
     }
 
     /** Returns what the derivative leaves behind. */
@@ -105,7 +135,8 @@ final class Solvency {
         int templateId = event.message().templateId();
         switch (templateId) {
             case GenesisAppliedDecoder.TEMPLATE_ID, RulesUpgradedDecoder.TEMPLATE_ID -> {
-                isInForce = new Rules((int) event.number("rulesVersion")).has(Rules.Feature.SOLVENCY);
+                rules = new Rules((int) event.number("rulesVersion"));
+                isInForce = rules.has(Rules.Feature.SOLVENCY);
                 derivatives.keySet().forEach(id -> derivative(id).exposures.touchAll());
             }
             case SessionCreatedDecoder.TEMPLATE_ID -> references.onSessionCreated(event);
@@ -113,6 +144,11 @@ final class Solvency {
             case IndexSetDecoder.TEMPLATE_ID -> derivative(event).onIndex(event.number("price"), frame.engineTime());
             case MarkSetDecoder.TEMPLATE_ID -> derivative(event).onMark(event, frame.engineTime());
             case PositionChangedDecoder.TEMPLATE_ID -> derivative(event).onPosition(event);
+            case PhaseChangedDecoder.TEMPLATE_ID -> {
+                if (derivatives.containsKey((int) event.number("instrumentId"))) {
+                    derivative(event).onPhase(TradingPhase.get((short) event.number("phase")), frame.engineTime());
+                }
+            }
             case TradeDecoder.TEMPLATE_ID -> {
                 if (derivatives.containsKey(trade.wrapAndApplyHeader(event.buffer(), event.offset(), header)
                         .instrumentId())) {
@@ -127,6 +163,7 @@ final class Solvency {
                 }
             }
         }
+        previousTemplateId = templateId;
     }
 
     private void check(EventFields event, FrameHeaderDecoder frame) {
@@ -136,17 +173,27 @@ final class Solvency {
             case TransferBookedDecoder.TEMPLATE_ID -> {
                 references.onTransfer(transfer.wrapAndApplyHeader(buffer, offset, header), frame);
                 onTransfer();
+                checkLock(frame.engineTime());
             }
             case ShardDifferenceChangedDecoder.TEMPLATE_ID -> references.onDifference(frame.logPosition());
             case ClockResetDecoder.TEMPLATE_ID ->
                 derivatives.values().forEach(each -> {
                     each.prices.onClockReset(event.number("previousTime"), event.number("newTime"));
                     each.runs.budget.onClockReset(event.number("newTime"));
+                    each.funding.onClockReset(event.number("newTime"));
+                    changedDerivatives.add(each);
                 });
             case RunSettledDecoder.TEMPLATE_ID -> derivative(event).runs.onSettled(frame.engineTime());
             case ClosedOutDecoder.TEMPLATE_ID -> derivative(event).runs.onClosedOut(event);
             case DeleveragedDecoder.TEMPLATE_ID -> derivative(event).runs.onDeleveraged(event);
             case LiquidationEndedDecoder.TEMPLATE_ID -> derivative(event).runs.onLiquidationEnded(event);
+            case PositionExpiredDecoder.TEMPLATE_ID -> derivative(event).runs.onExpired(event);
+            case LossUnpaidDecoder.TEMPLATE_ID -> derivative(event).onUnpaid(event);
+            case DebtChangedDecoder.TEMPLATE_ID ->
+                cover((int) event.number("assetId")).debts.onChanged(event);
+            case FundingForecastDecoder.TEMPLATE_ID -> derivative(event).funding.onForecast(event);
+            case SettlementTermsSetDecoder.TEMPLATE_ID ->
+                derivative(event).onTerms(event.settlementTerms(), frame.engineTime());
             case LiquidationBudgetSetDecoder.TEMPLATE_ID ->
                 derivative(event).runs.budget.set(event.number("amount"));
             case PriceGuardSetDecoder.TEMPLATE_ID -> derivative(event).prices.guard(event.number("maxJump"));
@@ -168,10 +215,16 @@ final class Solvency {
     }
 
     private void onTransfer() {
-        Cover cover = covers.get(transfer.assetId());
-        if (cover != null && transfer.fromLedger() == LedgerAccount.CASH) {
+        Cover cover = cover(transfer.assetId());
+        if (cover.debts.isDebtor(transfer.toAccountId())) {
+            cover.touch(transfer.toAccountId());
+        }
+        if (transfer.transferKind() == TransferKind.DEBT) {
+            cover.debts.onRepayment(transfer);
+        } else if (transfer.fromLedger() == LedgerAccount.POOL && transfer.toLedger() == LedgerAccount.CASH) {
+            derivative(transfer.instrumentId()).runs.refunds.onRefund(transfer.toAccountId(), transfer.amount());
+        } else if (transfer.fromLedger() == LedgerAccount.CASH) {
             cover.touch(transfer.fromAccountId());
-            changedCovers.add(cover);
             if (transfer.toLedger() == LedgerAccount.SETTLEMENT || transfer.toLedger() == LedgerAccount.POOL) {
                 derivative(transfer.instrumentId()).runs.onPayment(transfer.fromAccountId(), transfer.amount());
             }
@@ -183,6 +236,30 @@ final class Solvency {
         }
     }
 
+    /** A lost transfer has happened already, so no lock stops its booking. */
+    private void checkLock(long nowNs) {
+        TransferKind kind = transfer.transferKind();
+        boolean isPayment = kind == TransferKind.WITHDRAWAL
+                || kind == TransferKind.TRANSFER
+                || kind == TransferKind.TO_SHARD && previousTemplateId != ShardDifferenceChangedDecoder.TEMPLATE_ID;
+        if (isPayment && isLocked(cover(transfer.assetId()), transfer.fromAccountId(), nowNs)) {
+            throw Imbalance.ofRule(
+                    names.ownedAccount(transfer.fromAccountId())
+                            + " pays money away while the prices of its position are stale",
+                    "a rejection");
+        }
+    }
+
+    private boolean isLocked(Cover cover, int accountId, long nowNs) {
+        return rules.has(Rules.Feature.FAIR_CLEARING)
+                && cover.of(accountId).stream()
+                        .anyMatch(each -> each.lots.signum() != 0
+                                && derivatives
+                                        .get(each.valuation.instrumentId)
+                                        .prices
+                                        .isStale(nowNs));
+    }
+
     private void onOrder(EventFields event, long nowNs) {
         int templateId = event.message().templateId();
         OrderStateDecoder order = view.of(templateId, event.buffer(), event.offset());
@@ -191,9 +268,15 @@ final class Solvency {
         }
         OrderTermsDecoder terms = view.terms(templateId, event.buffer(), event.offset());
         DerivativeRules derivative = derivative(order.instrumentId());
+        if (templateId == OrderCancelledDecoder.TEMPLATE_ID) {
+            derivative.checkCancelled(CancelReason.get((short) event.number("reason")), order);
+        }
         derivative.onOrder(order, terms);
         if (isInForce && templateId == OrderAcceptedDecoder.TEMPLATE_ID) {
-            derivative.checkAccepted(order, terms, nowNs);
+            derivative.checkAccepted(
+                    order,
+                    terms,
+                    derivative.prices.isStale(nowNs) || isLocked(derivative.exposures.cover, order.accountId(), nowNs));
         } else if (isInForce && templateId == OrderRestatedDecoder.TEMPLATE_ID) {
             derivative.checkRestated(RestateReason.get((short) event.number("reason")), order, terms);
         }

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.SettlementTerms;
+import org.tallystick.codecs.types.ClearingKind;
 
 /**
  * Values, margins and distances of one derivative at its mark. It shares no formula with the engine, so that a wrong one there
@@ -22,9 +24,11 @@ final class Valuation {
     private static final BigInteger MILLION = valueOf(1_000_000);
 
     final int instrumentId;
+    final boolean isPerpetual;
     String symbol;
     Contract.Units units;
     long mark = NONE;
+    SettlementTerms terms = SettlementTerms.NONE;
 
     private BigInteger tickValue;
     private List<ClearingTerms.Tier> tiers;
@@ -33,6 +37,7 @@ final class Valuation {
 
     Valuation(int instrumentId, String symbol, Contract contract) {
         this.instrumentId = instrumentId;
+        isPerpetual = contract.terms().kind() == ClearingKind.PERPETUAL;
         define(symbol, contract);
         setTerms(contract.terms().tiers(), contract.terms().houseRangePpm());
     }
@@ -59,6 +64,44 @@ final class Valuation {
                 .min()
                 .orElse(0);
         rangePpm = houseRangePpm == ClearingTerms.ABSENT ? stepPpm : Math.min(stepPpm, houseRangePpm);
+    }
+
+    /** Refunds and a funding period cannot be taken back. A fee that stays may exceed a range that has shrunk since. */
+    void amend(SettlementTerms next) {
+        int fee = next.liquidationFeePpm();
+        boolean isFeeValid = fee == terms.liquidationFeePpm()
+                || fee == SettlementTerms.DEFAULT_FEE_PPM
+                || fee >= 0 && fee <= rangePpm;
+        if (!isFeeValid || !next.isValid(isPerpetual) || next.fundingPeriodMs() < 0 && terms.fundingPeriodMs() > 0) {
+            throw Imbalance.ofRule("the settlement terms of " + symbol + " are out of range", "a rejection");
+        }
+        terms = next;
+    }
+
+    boolean hasRefunds() {
+        return terms.liquidationFeePpm() != ClearingTerms.ABSENT;
+    }
+
+    BigInteger liquidationFee(BigInteger lots) {
+        return roundedUp(valueAtMark(lots.abs()).multiply(valueOf(terms.liquidationFeePpm())));
+    }
+
+    /** The anchor that an index price gives. */
+    long withBasis(long index) {
+        BigInteger basis = terms.basisPpm() == ClearingTerms.ABSENT ? ZERO : share(index, terms.basisPpm());
+        return valueOf(index).add(basis).min(valueOf(ticks(Long.MAX_VALUE))).longValueExact();
+    }
+
+    /** Whether this share of the mark is at most a step. Where that is 0 ticks, its rate counts. */
+    boolean isWithinStep(BigDecimal rate) {
+        return step().signum() == 0
+                ? rate.abs().compareTo(BigDecimal.valueOf(stepPpm, 6)) <= 0
+                : rate.abs().multiply(BigDecimal.valueOf(mark)).compareTo(new BigDecimal(step())) <= 0;
+    }
+
+    /** The most that one order can have. */
+    BigInteger mostLots() {
+        return lots(valueOf(Long.MAX_VALUE));
     }
 
     /** {@link #NONE} for a price that is left out. */
@@ -116,6 +159,10 @@ final class Valuation {
             millionths = millionths.add(inside.multiply(valueOf(rate.applyAsInt(tiers.get(i)))));
             rest = rest.subtract(inside);
         }
+        return roundedUp(millionths);
+    }
+
+    private static BigInteger roundedUp(BigInteger millionths) {
         return millionths.add(MILLION).subtract(ONE).divide(MILLION);
     }
 

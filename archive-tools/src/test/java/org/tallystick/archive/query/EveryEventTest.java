@@ -36,6 +36,7 @@ import org.tallystick.archive.reconcile.CheckReport;
 import org.tallystick.archive.reconcile.StoreCheck;
 import org.tallystick.archive.scenario.ChangingDay;
 import org.tallystick.archive.scenario.ClearedDay;
+import org.tallystick.archive.scenario.FairDay;
 import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.ScenarioClient;
@@ -95,7 +96,7 @@ final class EveryEventTest {
         new SolventDay(new ClearedDay(day).withReset()).withClockReset().withoutJoining();
         new ChangingDay(day);
         ClearedDay.reconciled(day);
-        OrderTypesDay.countReports(day);
+        new FairDay(OrderTypesDay.countReports(day));
         VerifyingKey key = new VerifyingKey("b".repeat(64));
         ScenarioClient admin = day.client(Scenario.OPERATOR, "keys", new VerifyingKey("a".repeat(64)), true);
         admin.registerKey("ALICE", "desk", key, Set.of(KeyRole.VIEW));

@@ -3,16 +3,19 @@ package org.tallystick.archive.verify;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.SolventDay;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.engine.ledger.ClearedInstrument;
 
-/** Continues a {@link SolventDay} with random orders, prices and margin parameters in its two derivatives. */
+/** Continues a {@link SolventDay} with random orders, prices and margin parameters in its two derivatives. It may be upgraded to version 5 on the way. */
 final class RandomMargins {
     private final SolventDay day = new SolventDay(ClockMode.LOG);
     private final SplittableRandom random;
@@ -21,11 +24,16 @@ final class RandomMargins {
         random = new SplittableRandom(seed);
     }
 
-    Scenario play(int steps) {
+    Scenario play(int steps, int upgradeStep) {
         for (int step = 1; step <= steps; step++) {
             int instrument = random.nextBoolean() ? SolventDay.OLD : SolventDay.SWAP;
             int account = SolventDay.FIRST_ACCOUNT + random.nextInt(SolventDay.ACCOUNTS.size());
-            if (random.nextInt(3) == 0) {
+            if (step == upgradeStep) {
+                IntStream.range(0, 3).forEach(member -> day.node.connect("tallystick-node-" + member + "/3r5"));
+                OrderTypesDay.upgrade(day.node, day.ops, 5);
+            } else if (step > upgradeStep && random.nextInt(10) == 0) {
+                operateFairly(instrument);
+            } else if (random.nextInt(3) == 0) {
                 operate(account, instrument);
             } else {
                 order(account, instrument);
@@ -104,6 +112,36 @@ final class RandomMargins {
                 day.ops.command("AmendRequest" + of + " tickSize=" + (1 << random.nextInt(3)) + " takerFeePpm="
                         + random.nextInt(2_000) + " makerFeePpm=" + random.nextInt(-300, 300));
             default -> day.ops.command("IndexRequest" + of + price);
+        }
+    }
+
+    private void operateFairly(int instrument) {
+        String of = " instrumentId=" + instrument;
+        switch (random.nextInt(12)) {
+            case 0, 1 -> day.ops.command("LiquidationFeeRequest" + of + " liquidationFeePpm=" + random.nextInt(9_000));
+            case 2 ->
+                day.ops.command("FundingTermsRequest instrumentId=" + SolventDay.SWAP + " fundingPeriodMs="
+                        + random.nextInt(100_000) + " fundingIntervalMs=" + 7_000 * random.nextInt(4));
+            case 3 -> day.ops.command("BasisRequest" + of + " basisPpm=" + random.nextInt(-80_000, 80_000));
+            case 4 -> day.ops.command("FundingRequest" + of + " rate=-0.0" + random.nextInt(1_000_000));
+            case 5 ->
+                day.ops.command("ProtectionRequest" + of + " dynamicBand=3"
+                        + (random.nextBoolean() ? "" : " auctionSeconds=1"));
+            case 6 -> {
+                day.node
+                        .pass(TimeUnit.DAYS.toNanos(2))
+                        .newTerm(1)
+                        .timer(1)
+                        .pass(-TimeUnit.DAYS.toNanos(2))
+                        .newTerm(0);
+                day.ops.command(OperatorCommand.of("ClockResetRequest").set("operatorTime", day.node.timeNs()));
+            }
+            default -> {
+                day.node.pass(random.nextLong(TimeUnit.SECONDS.toNanos(10))).timer(1);
+                List.of(SolventDay.OLD, SolventDay.SWAP)
+                        .forEach(each ->
+                                day.ops.command("IndexRequest instrumentId=" + each + " price=" + near(each, 4)));
+            }
         }
     }
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.archive.replay.FrameLines;
 import org.tallystick.archive.scenario.ChangingDay;
+import org.tallystick.archive.scenario.FairDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.ScenarioClient;
 import org.tallystick.archive.scenario.SolventDay;
@@ -32,12 +33,14 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.testing.Golden;
 import org.tallystick.testing.Seeded;
 
-/** Records of version 4 pass, and no longer do when they are changed so that the sums still balance. */
+/** Records of versions 4 and 5 pass, and no longer do when they are changed so that the sums still balance. */
 final class SolvencyCheckTest {
     private static final Scenario DAY =
             new SolventDay(ClockMode.LOG).withForgottenReferences().pay(104).pay(103).node;
     private static final List<String> LINES = lines(DAY);
     private static final Scenario CHANGES = new ChangingDay(ClockMode.LOG).node;
+    private static final Scenario FAIR = new FairDay(ClockMode.LOG).node;
+    private static final List<String> FAIR_LINES = lines(FAIR);
 
     /** The first event whose line matches, and the value that a field gets; without one, the event is left out. */
     private static final String FORGERIES = """
@@ -235,16 +238,28 @@ final class SolvencyCheckTest {
     }
 
     @Test
-    void shouldAcceptRandomMarketsFromTheStartAndFromASnapshot() {
+    void shouldAcceptVersion5FromAnyEventOn() {
+        assertEquals(
+                VerifyReport.Outcome.OK, check(FAIR, 1, event -> {}).run.outcome(), () -> found(FAIR, 1, event -> {}));
+        for (long seq : events(FAIR_LINES, "MARK")) {
+            assertEquals("", found(FAIR, seq, event -> {}));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "999, CLOSED_OUT DELEVERAGED UNPAID MARGIN_CALL POSITION_REDUCED PRICE_HELD TRIGGERED AMENDED",
+        "20, REFUND REPAID WRITTEN_OFF PRE_FUNDING NEXT_FUNDING ANCHORED CLOCK_RESET POSITION_REDUCED"
+    })
+    void shouldAcceptRandomMarketsFromTheStartAndFromASnapshot(int upgradeStep, String words) {
         Set<String> seen = new HashSet<>();
         for (long seed : Seeded.seeds(Integer.getInteger("tallystick.solvency.seeds", 10))) {
-            Scenario day = new RandomMargins(seed).play(500);
+            Scenario day = new RandomMargins(seed).play(500, upgradeStep);
             assertEquals("", found(day, 1, event -> {}), "seed " + seed);
             assertEquals("", found(day, day.lastEvent() / 2, event -> {}), "seed " + seed);
             lines(day).stream().skip(LINES.size()).forEach(line -> seen.addAll(List.of(line.split(" "))));
         }
-        for (String word :
-                "CLOSED_OUT DELEVERAGED UNPAID MARGIN_CALL POSITION_REDUCED PRICE_HELD TRIGGERED AMENDED".split(" ")) {
+        for (String word : words.split(" ")) {
             assertTrue(seen.contains(word), word);
         }
     }
