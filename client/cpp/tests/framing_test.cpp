@@ -109,6 +109,7 @@ TEST(shouldUnpackBundlesWhollyOrNotAtAll) {
 }
 
 TEST(shouldReadClearingMessagesWithoutTheirNewestFields) {
+    namespace events = org::tallystick::codecs::events;
     check(versionReadFrom<events::MarkSet>(events::MarkSet::fundingFractionEncodingOffset()) == 3);
     check(versionReadFrom<events::ReferencePriceSet>(events::ReferencePriceSet::anchoredEncodingOffset()) == 3);
     check(versionReadFrom<entry::ListedBalance>(entry::ListedBalance::debtEncodingOffset()) == 3);
