@@ -31,6 +31,24 @@ final class PriceProtectionTest {
     }
 
     @Test
+    void shouldMoveAnchoredBandsOnlyWithNewReferencePrices() {
+        PriceProtection protection = protection(1, ABSENT, 5 * PERCENT, 10 * PERCENT, ABSENT_INT);
+        protection.references(1_000, 1_000);
+        protection.anchored(true);
+        protection.traded(1_040);
+        protection.auctioned(1_200);
+        assertEquals(List.of(950L, 1_050L), bands(protection));
+
+        protection.references(800, 800);
+        protection.traded(820);
+        assertEquals(List.of(760L, 840L), bands(protection));
+
+        protection.anchored(false);
+        protection.traded(820);
+        assertEquals(List.of(779L, 861L), bands(protection));
+    }
+
+    @Test
     void shouldMeasureANegativePriceWithoutItsSign() {
         PriceProtection protection = protection(1, ABSENT, 10 * PERCENT, ABSENT, ABSENT_INT);
         protection.auctioned(-200);

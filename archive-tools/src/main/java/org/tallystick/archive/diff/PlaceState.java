@@ -139,7 +139,7 @@ final class PlaceState {
                         Kind.BALANCE,
                         each.accountId(),
                         names.ownedAccount(each.accountId()),
-                        money.of(each));
+                        money.of(ledger, each));
             }
         }
         for (ClearedInstrument instrument : ledger.instruments().values()) {
@@ -147,6 +147,10 @@ final class PlaceState {
                 String symbol = names.symbol(instrument.id());
                 put(symbol, Kind.DERIVATIVE, 0, "", money.of(instrument));
                 put(symbol, Kind.DERIVATIVE, 1, "margins", money.margins(instrument));
+                String terms = money.settlementTerms(instrument);
+                if (!terms.isEmpty()) {
+                    put(symbol, Kind.DERIVATIVE, 2, "settlement terms", terms);
+                }
                 for (Position each = instrument.house();
                         each != null;
                         each = instrument.positions().after(each.accountId())) {

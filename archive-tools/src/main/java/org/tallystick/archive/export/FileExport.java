@@ -199,7 +199,10 @@ public final class FileExport {
         DELEVERAGING_REPORT("seq"),
         LIQUIDATION_REPORT("seq"),
         CURRENT_DERIVATIVES("symbol"),
-        LOSS_SHARES("seq");
+        LOSS_SHARES("seq"),
+        FUNDING_REPORT("seq"),
+        EXPIRY_REPORT("seq"),
+        CURRENT_DEBTS("account_id, asset");
 
         static final Set<FileView> DEFAULT = Set.of(CANDLES, PARTICIPANT_ACTIVITY);
 
@@ -216,7 +219,7 @@ public final class FileExport {
         Set<ExportTable> needed() {
             return compareTo(STATEMENTS) < 0
                     ? EnumSet.range(ExportTable.ORDERS, ExportTable.TRADES)
-                    : EnumSet.range(ExportTable.ASSETS, ExportTable.HELD_PRICES);
+                    : EnumSet.range(ExportTable.ASSETS, ExportTable.EXPIRIES);
         }
 
         String viewName() {

@@ -36,7 +36,8 @@ public record Explanation(
             Situation situation = new Situation(transaction, state, isDue);
             Reasons.Reason reason = reason(event, situation);
             List<String> why = new ArrayList<>(List.of(reason.text(situation::fact)));
-            why.addAll(RunStory.of(past.node(), event, transaction.names, situation.contract()));
+            why.addAll(RunStory.of(
+                    past.node(), event, transaction.names, situation.contract(), situation.settlementTerms()));
             why.addAll(situation.fees());
             LogEntry entry = state.replay().held();
             String cause = cause(event.at(), entry, situation);
@@ -95,7 +96,10 @@ public record Explanation(
             return Reasons.of(name, "HOUSE", situation.rules);
         }
         if ("OrderAccepted".equals(name) || "OrderRestated".equals(name)) {
-            return Reasons.ofOrder(name, kind, situation.fact("event.flags"));
+            return Reasons.ofOrder(name, kind, situation.fact("event.flags"), situation.rules);
+        }
+        if (event.number("fundingFraction") != null) {
+            return Reasons.of(name, "FUNDING.PERIOD");
         }
         if (event.word("limitKind") != null && kind != null) {
             return Reasons.of(kind, event.word("limitKind"));
@@ -120,6 +124,8 @@ public record Explanation(
                         "transferKind",
                         "markKind",
                         "positionCause",
+                        "debtCause",
+                        "heldKind",
                         ofOrder)
                 .map(event::word)
                 .filter(Objects::nonNull)

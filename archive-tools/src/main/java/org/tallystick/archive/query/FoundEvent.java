@@ -1,6 +1,8 @@
 package org.tallystick.archive.query;
 
+import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -39,6 +41,15 @@ record FoundEvent(EventPlace at, WireMessage message, DirectBuffer bytes) {
     String word(String name) {
         Long value = number(name);
         return value == null ? null : message.field(name).nameOf(value);
+    }
+
+    /** What a {@code MarkSet} asks of a long lot, with as many decimals beyond the asset's as its fraction needs. */
+    String fundingPerLot(int decimals) {
+        BigDecimal fraction =
+                BigDecimal.valueOf(Objects.requireNonNullElse(number("fundingFraction"), 0L), decimals + 9);
+        return new BigDecimal(wide("fundingPerLot"), decimals)
+                .add(fraction.stripTrailingZeros())
+                .toPlainString();
     }
 
     Long instrumentId() {

@@ -16,15 +16,18 @@ import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.source.Text;
 import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MarginTermsSetDecoder;
 import org.tallystick.codecs.events.MarkSetDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.schema.MessageLines;
+import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
@@ -37,7 +40,7 @@ final class RunStory implements EventHandler {
     private static final Set<String> OF_ACCOUNTS =
             Set.of("ClosedOut", "Deleveraged", "MarginCalled", "LossUnpaid", "HaircutApplied");
     private static final Set<String> CAUSED_BY_RUNS =
-            Set.of("CLOSE_OUT", "DELEVERAGED", "DELEVERAGING", "INSUFFICIENT_FUNDS", "SETTLEMENT", "FUNDING");
+            Set.of("CLOSE_OUT", "DELEVERAGED", "DELEVERAGING", "INSUFFICIENT_FUNDS", "SETTLEMENT", "FUNDING", "REFUND");
     private static final String ACCOUNT = "accountId";
     private static final String POSITION = "position";
 
@@ -48,10 +51,11 @@ final class RunStory implements EventHandler {
 
     /**
      * The last event of each kind that concerns the settlement cycle as a whole, the account or the liquidation
-     * account.
+     * account. Of liquidation orders, it is the first.
      */
     private final Map<Part, FoundEvent> parts = new EnumMap<>(Part.class);
 
+    private final SettlementTerms settlementTerms;
     private Contract contract;
     private long cancelledOrders;
     private long calledOrders;
@@ -61,6 +65,7 @@ final class RunStory implements EventHandler {
     private long rank;
 
     private long closedOut;
+    private long houseOrders;
     private long houseTrades;
     private BigInteger houseQuantity = BigInteger.ZERO;
     private boolean isOver;
@@ -73,6 +78,8 @@ final class RunStory implements EventHandler {
         SUMS,
         CLOSE_OUT,
         TO_POOL,
+        REFUND,
+        DEBT,
         MARGIN_CALL,
         HOUSE_ORDER,
         HOUSE_POSITION,
@@ -80,7 +87,9 @@ final class RunStory implements EventHandler {
         LIQUIDATION_END
     }
 
-    private RunStory(FoundEvent asked, Names names, long accountId, Contract contract) {
+    private RunStory(
+            FoundEvent asked, Names names, long accountId, Contract contract, SettlementTerms settlementTerms) {
+        this.settlementTerms = settlementTerms;
         this.contract = contract;
         this.asked = asked;
         this.names = names;
@@ -88,8 +97,8 @@ final class RunStory implements EventHandler {
         this.accountId = accountId;
     }
 
-    /** No sentence for an event that no run caused, or that is about no account. The contract is that before the transaction. */
-    static List<String> of(NodeSource node, FoundEvent asked, Names names, Contract contract) {
+    /** No sentence for an event that no run caused, or that is about no account. Contract and terms are those before the transaction. */
+    static List<String> of(NodeSource node, FoundEvent asked, Names names, Contract contract, SettlementTerms terms) {
         Long account = first(asked, FoundEvent::number, ACCOUNT, "fromAccountId", "toAccountId");
         String cause = first(asked, FoundEvent::word, "reason", "positionCause", "transferKind");
         boolean mayBeOfRun = OF_ACCOUNTS.contains(asked.at().event())
@@ -99,7 +108,7 @@ final class RunStory implements EventHandler {
         if (!mayBeOfRun || account == null || account == Contract.HOUSE) {
             return List.of();
         }
-        RunStory story = new RunStory(asked, names, account, contract);
+        RunStory story = new RunStory(asked, names, account, contract, terms);
         try (EventReader reader = new EventReader(node, story)) {
             reader.seekLogPosition(asked.at().logPosition());
             boolean hasMore = true;
@@ -165,6 +174,7 @@ final class RunStory implements EventHandler {
             calledOrders = 0;
             deleveraged = 0;
             closedOut = 0;
+            houseOrders = 0;
             houseTrades = 0;
             houseQuantity = BigInteger.ZERO;
         }
@@ -188,7 +198,8 @@ final class RunStory implements EventHandler {
             calledOrders += part == Part.MARGIN_CALL ? event.number("orders") : 0;
             rank = part == Part.DELEVERAGING ? deleveraged : rank;
         }
-        if (part != null) {
+        houseOrders += part == Part.HOUSE_ORDER ? 1 : 0;
+        if (part != null && (part != Part.HOUSE_ORDER || houseOrders == 1)) {
             parts.put(part, event);
         }
     }
@@ -198,6 +209,8 @@ final class RunStory implements EventHandler {
         return switch (kind == null ? event.at().event() : kind) {
             case "SETTLEMENT", "FUNDING" -> Part.PAYMENT;
             case "CLOSE_OUT" -> Part.TO_POOL;
+            case "REFUND" -> Part.REFUND;
+            case "DebtChanged" -> Part.DEBT;
             case "LossUnpaid" -> Part.UNPAID;
             case "HaircutApplied" -> Part.HAIRCUT;
             case "ClosedOut" -> Part.CLOSE_OUT;
@@ -218,8 +231,11 @@ final class RunStory implements EventHandler {
     }
 
     private String money(Part part, String field) {
-        return value(part, field) + " "
-                + names.asset(asked.instrumentId().intValue()).text();
+        return withAsset(value(part, field));
+    }
+
+    private String withAsset(String amount) {
+        return amount + " " + names.asset(asked.instrumentId().intValue()).text();
     }
 
     private List<String> sentences() {
@@ -229,7 +245,9 @@ final class RunStory implements EventHandler {
                 parts.get(Part.MARK).at().seq(),
                 value(Part.MARK, "price"),
                 "FUNDING".equals(value(Part.MARK, "markKind"))
-                        ? ", with funding of " + money(Part.MARK, "fundingPerLot") + " a lot"
+                        ? ", with funding of "
+                                + withAsset(parts.get(Part.MARK)
+                                        .fundingPerLot(contract.units().quoteDecimals())) + " a lot"
                         : "",
                 names.ownedAccount((int) accountId),
                 payment()));
@@ -249,6 +267,9 @@ final class RunStory implements EventHandler {
         if (parts.containsKey(Part.CLOSE_OUT) || parts.containsKey(Part.DELEVERAGING)) {
             story.add(house());
         }
+        if (parts.containsKey(Part.TO_POOL) && settlementTerms.liquidationFeePpm() != ClearingTerms.ABSENT) {
+            story.add(refund());
+        }
         if (parts.containsKey(Part.DELEVERAGING)) {
             story.add(Text.of(
                     "With %s of spare cash for its position of %s, the account was number %,d in the"
@@ -263,7 +284,34 @@ final class RunStory implements EventHandler {
                     "Its available money was then %s, so a margin call cancelled %s.",
                     money(Part.MARGIN_CALL, "available"), count(calledOrders, "order")));
         }
+        if (parts.containsKey(Part.DEBT)) {
+            story.add(
+                    "WRITTEN_OFF".equals(value(Part.DEBT, "debtCause"))
+                            ? "It had nothing left, so its debt was written off."
+                            : "Its debt is now " + money(Part.DEBT, "debt") + ".");
+        }
         return story;
+    }
+
+    /** Where the charge went. */
+    private String refund() {
+        FoundEvent closeOut = parts.get(Part.CLOSE_OUT);
+        ExactNumber lots = new ExactNumber()
+                .set(closeOut.wide("closed").abs())
+                .divide(contract.units().lotSize());
+        ExactNumber value =
+                contract.value(lots, closeOut.number("price") / contract.units().tickSize());
+        long charge = closeOut.number("charge");
+        long fee = Math.min(
+                charge, Contract.fee(value, settlementTerms.liquidationFeePpm()).saturated());
+        long refund = parts.containsKey(Part.REFUND) ? parts.get(Part.REFUND).number("amount") : 0;
+        Name asset = names.asset(asked.instrumentId().intValue());
+        return Text.of(
+                "Of the charge, the liquidation fee of %,d ppm took %s, and the cost of closing %s. The account got back %s.",
+                settlementTerms.liquidationFeePpm(),
+                asset.quantity(fee),
+                asset.quantity(charge - fee - refund),
+                withAsset(asset.quantity(refund)));
     }
 
     private String payment() {
@@ -347,10 +395,14 @@ final class RunStory implements EventHandler {
         int decimals = names.instrument(asked.instrumentId().intValue()).qtyDecimals();
         return run
                 + Text.of(
-                        "tried to %s %s with the limit %s, and %s",
+                        "tried to %s %s with the limit %s, %sand %s",
                         parts.get(Part.HOUSE_ORDER).word("side").toLowerCase(Locale.ROOT),
                         value(Part.HOUSE_ORDER, "leavesQty"),
                         value(Part.HOUSE_ORDER, "price"),
+                        houseOrders == 1
+                                ? ""
+                                : "spent what better fills saved on " + count(houseOrders - 1, "order")
+                                        + " beyond it, ",
                         houseTrades == 0
                                 ? "found no counterpart"
                                 : "traded " + new BigDecimal(houseQuantity, decimals).toPlainString() + " in "

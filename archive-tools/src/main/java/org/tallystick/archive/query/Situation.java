@@ -21,8 +21,10 @@ import org.tallystick.archive.source.Text;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.schema.CommandView;
@@ -179,6 +181,23 @@ final class Situation {
         return amendment != null && amendment.instrumentId() == instrumentId ? before.amended(amendment) : before;
     }
 
+    /** As they were before the transaction. */
+    SettlementTerms settlementTerms() {
+        return contract() == null
+                ? SettlementTerms.NONE
+                : instrument().cleared().settlementTerms();
+    }
+
+    /** Of an index price; null without a basis. */
+    private String anchor() {
+        int basisPpm = settlementTerms().basisPpm();
+        long tick = contract().units().tickSize();
+        return basisPpm == ClearingTerms.ABSENT
+                ? null
+                : names.instrument(instrumentId)
+                        .price(contract().anchor(asked.number("price") / tick, basisPpm) * tick);
+    }
+
     String line(FoundEvent event) {
         return event.line(eventLines);
     }
@@ -200,6 +219,9 @@ final class Situation {
             case "scope" -> String.valueOf(asked.word("limitScope")).toLowerCase(Locale.ROOT);
             case "trader" -> trader();
             case "band" -> StoppingBand.of(node, asked.at(), instrument(), names.instrument(instrumentId));
+            case "funding" -> asked.fundingPerLot(contract().units().quoteDecimals());
+            case "anchor" -> anchor();
+            case "anchored" -> asked.number("anchored") == null ? null : "";
             case "shares" -> shares();
             case "principal" -> principal();
             default -> throw new IllegalArgumentException("explanations.txt names the fact " + name);
@@ -316,6 +338,9 @@ final class Situation {
         Set<Integer> assets = new LinkedHashSet<>();
         assets.add(cleared == null ? instrumentId : cleared.quote().id());
         assets.add(cleared == null ? instrumentId : cleared.contract().terms().baseAssetId());
+        if (asked.number("debt") != null) {
+            assets.add(asked.number("assetId").intValue());
+        }
         if (RejectReason.HAS_FUNDS.name().equals(asked.word("reason"))) {
             assets.addAll(ledger.assets().keySet());
         }
@@ -336,7 +361,7 @@ final class Situation {
                     .filter(Objects::nonNull)
                     .map(asset -> asset.balances().get(account))
                     .filter(Objects::nonNull)
-                    .forEach(balance -> lines.add(text.line(balance)));
+                    .forEach(balance -> lines.add(text.line(ledger, balance)));
         }
         return lines;
     }

@@ -10,6 +10,7 @@ import org.tallystick.codecs.events.OrderAcceptedDecoder;
 import org.tallystick.codecs.events.OrderReplacedDecoder;
 import org.tallystick.codecs.events.OrderRestatedDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
+import org.tallystick.codecs.events.ReferencePriceSetDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TradeSideDecoder;
 import org.tallystick.codecs.schema.Name;
@@ -52,6 +53,7 @@ final class StoppingBand implements EventHandler {
         PriceProtection copy = new PriceProtection(instrument.definition().tickSize());
         copy.set(before.settings());
         copy.references(before.reference(), before.staticReference());
+        copy.anchored(before.isAnchored());
         StoppingBand band = new StoppingBand(copy, instrument.id(), stop.seq());
         try (EventReader reader = new EventReader(node, band)) {
             reader.seekLogPosition(stop.logPosition());
@@ -75,11 +77,21 @@ final class StoppingBand implements EventHandler {
             if (trade.wrapAndApplyHeader(buffer, offset, header).instrumentId() == instrumentId) {
                 onTrade();
             }
+        } else if (templateId == ReferencePriceSetDecoder.TEMPLATE_ID) {
+            onReference(new ReferencePriceSetDecoder().wrapAndApplyHeader(buffer, offset, header));
         } else if (beginsToMatch(templateId, buffer, offset)) {
             OrderStateDecoder order = orders.of(templateId, buffer, offset);
             if (order.instrumentId() == instrumentId && order.orderId() != aggressor) {
                 aggressor = 0;
             }
+        }
+    }
+
+    /** A new anchor moves the bands before its settlement cycle trades. */
+    private void onReference(ReferencePriceSetDecoder event) {
+        if (event.instrumentId() == instrumentId) {
+            protection.references(event.price(), event.price());
+            protection.anchored(event.anchored() == 1);
         }
     }
 

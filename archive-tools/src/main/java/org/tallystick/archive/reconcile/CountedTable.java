@@ -33,10 +33,11 @@ record CountedTable(ExportTable inStore, boolean isByInstrument, String column, 
             case AUCTIONS -> new CountedTable(table, true, "volume_units", "volume");
             case TRANSFERS -> new CountedTable(table, false, "amount_units", "amount");
             case RUNS, HAIRCUTS, UNPAID_LOSSES -> new CountedTable(table, true, "paid_units", "paid");
-            case MARKS, INDEX_PRICES, POSITION_CHANGES, CLOSE_OUTS, DELEVERAGINGS, HELD_PRICES ->
+            case MARKS, INDEX_PRICES, POSITION_CHANGES, CLOSE_OUTS, DELEVERAGINGS, HELD_PRICES, EXPIRIES ->
                 new CountedTable(table, true, "price_units", "price");
             case LIQUIDATIONS -> new CountedTable(table, true, "spent_units", "spent");
             case LIQUIDATION_BUDGETS -> new CountedTable(table, true, "amount_units", "amount");
+            case DEBTS -> new CountedTable(table, false, "debt_units", "debt");
             case BLOCKS -> new CountedTable(table, false, "block", "block");
             default -> new CountedTable(table, false, "seq", null);
         };

@@ -10,6 +10,7 @@ import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.engine.book.Orders;
@@ -32,11 +33,13 @@ public record MoneyText(Names names) {
     }
 
     /** The money of a trader's account. */
-    public String of(Balance balance) {
+    public String of(Ledger ledger, Balance balance) {
         int asset = balance.assetId();
+        long debt = ledger.debts().of(ledger.assets().get(asset), balance.accountId());
         return amount(asset, balance.cash() + balance.hold()) + " hold=" + amount(asset, balance.hold())
                 + " margin=" + amount(asset, balance.margin(new ExactNumber()))
-                + " available=" + amount(asset, balance.available(new ExactNumber()));
+                + " available=" + amount(asset, balance.available(new ExactNumber()))
+                + (debt == 0 ? "" : " debt=" + amount(asset, debt));
     }
 
     /** The liquidation account has neither margin nor liquidation price. */
@@ -59,8 +62,9 @@ public record MoneyText(Names names) {
     }
 
     /** The line of a balance, with its asset and account. */
-    public String line(Balance balance) {
-        return names.symbol(balance.assetId()) + " of " + names.ownedAccount(balance.accountId()) + ": " + of(balance);
+    public String line(Ledger ledger, Balance balance) {
+        return names.symbol(balance.assetId()) + " of " + names.ownedAccount(balance.accountId()) + ": "
+                + of(ledger, balance);
     }
 
     /** The line of a position, with its instrument and account. */
@@ -77,7 +81,7 @@ public record MoneyText(Names names) {
                     each != null;
                     each = asset.balances().after(each.accountId())) {
                 if (isWanted.test(each.accountId())) {
-                    lines.add(line(each));
+                    lines.add(line(ledger, each));
                 }
             }
         }
@@ -130,6 +134,20 @@ public record MoneyText(Names names) {
                         .map(tier -> "from=" + amount(instrument.id(), tier.fromValue()) + " initial_ppm="
                                 + tier.initialPpm() + " maintenance_ppm=" + tier.maintenancePpm())
                         .collect(Collectors.joining(", "));
+    }
+
+    /** Liquidation fee, funding terms and basis of a derivative; empty if it has none. */
+    public String settlementTerms(ClearedInstrument instrument) {
+        SettlementTerms terms = instrument.settlementTerms();
+        return (term("liquidation_fee_ppm", terms.liquidationFeePpm())
+                        + term("funding_period_ms", terms.fundingPeriodMs())
+                        + term("funding_interval_ms", terms.fundingIntervalMs())
+                        + term("basis_ppm", terms.basisPpm()))
+                .strip();
+    }
+
+    private static String term(String name, int value) {
+        return value == ClearingTerms.ABSENT ? "" : " " + name + "=" + value;
     }
 
     private String price(ClearedInstrument instrument, long ticks) {

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.reconcile.StoreCheck;
 import org.tallystick.archive.scenario.ClearedDay;
+import org.tallystick.archive.scenario.FairDay;
+import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.SolventDay;
 import org.tallystick.archive.source.JobProgress;
@@ -71,6 +73,18 @@ final class MoneyExportTest {
             SELECT ord_type, flags FROM orders WHERE flags LIKE '%ON_MARK%' ORDER BY seq
             """;
 
+    private static final String FAIR_QUERIES = """
+            SELECT symbol, index_price, anchor, held_price, liquidation_fee_ppm, funding_period_ms, funding_interval_ms, basis_ppm, next_funding_time_ns, next_funding_rate FROM current_derivatives WHERE asset IN ('EUR', 'GBP') ORDER BY 1
+            SELECT symbol, scheduled_time_ns, mark, rate, per_lot, collected, paid FROM funding_report ORDER BY seq
+            SELECT symbol, account, unpaid, to_pool, refund FROM close_out_report WHERE asset = 'GBP' ORDER BY seq
+            SELECT account, kind, amount, balance, symbol FROM statements WHERE account_id IN (51, 53) ORDER BY account_id, seq
+            SELECT account_id, instrument_id, kind, debt_units FROM debts ORDER BY seq
+            SELECT account, asset, debt, fund FROM current_debts
+            SELECT symbol, account, price, position FROM expiry_report WHERE symbol <> 'WIDE' ORDER BY seq
+            SELECT account_id, price_units, position_units FROM expiries ORDER BY seq
+            SELECT reference_price_units FROM protections WHERE anchored ORDER BY seq
+            """;
+
     @TempDir
     private Path folder;
 
@@ -95,7 +109,7 @@ final class MoneyExportTest {
         assertShowsMoney(address, () -> TestPostgres.connect(address));
     }
 
-    /** The store is migrated before the first asset and before the upgrade, and the export is resumed in the middle of the day. */
+    /** The store is migrated before the first asset and before each upgrade, and the export is resumed in the middle of the day. */
     private static void assertShowsMoney(String address, Callable<Connection> user) throws Exception {
         Scenario node = new Scenario(ClockMode.LOG).open(ClearedDay::withClearing);
         feed(node, address, Long.MAX_VALUE);
@@ -120,14 +134,25 @@ final class MoneyExportTest {
         assertEquals(List.of(), differences(node, address));
         feed(upgraded.withForgottenReferences().node, address, Long.MAX_VALUE);
         assertAnswers(user, SOLVENCY_QUERIES, "export/solvency.txt");
+        try (Connection connection = user.call();
+                Statement statement = connection.createStatement()) {
+            StoreExportContract.goBack(statement, 10, Map.of(ExportTable.MARKS, 10, ExportTable.PROTECTIONS, 15));
+        }
+        OrderTypesDay.upgradeMembers(node, upgraded.ops, 5);
+        feed(new FairDay(node).node, address, Long.MAX_VALUE);
+        assertAnswers(user, FAIR_QUERIES, "export/fair.txt");
 
         try (Connection connection = user.call();
                 Statement statement = connection.createStatement()) {
             statement.execute("UPDATE haircuts SET due_units = '7' WHERE account_id = 11");
             statement.execute("UPDATE deleveragings SET spare_units = '8' WHERE instrument_id = 21");
             statement.execute("UPDATE forgotten_references SET last_reference = 9");
+            statement.execute("UPDATE marks SET funding_fraction = 5 WHERE funding_fraction < 0");
+            statement.execute("UPDATE debts SET debt_units = 6 WHERE debt_units = 0");
         }
         String found = differences(node, address).toString();
+        assertTrue(found.contains("funding_fraction is 5 in the store"), found);
+        assertTrue(found.contains("debt_units is 6 in the store"), found);
         assertTrue(found.contains("last_reference is 9 in the store"), found);
         assertTrue(
                 found.contains("due_units is 7 in the store") && found.contains("spare_units is 8 in the store"),
@@ -202,6 +227,19 @@ final class MoneyExportTest {
         assertHas("transfers", ",FEE,99,0.100000000000000000,CASH,11,9,899.660000000000000000,FEES,");
         assertHas("rejections", ",99,104.340000000000000000");
         assertHas("trial_balance", "GOLD,OUTSIDE,1,-9.000000000000000000,");
+    }
+
+    @Test
+    void shouldWriteFilesOfFundingDebtsAndExpiries() throws IOException {
+        List<String> names = List.of("funding_report", "expiry_report", "current_debts", "current_derivatives");
+        FileExport.Request request =
+                new FileExport.Request(FileFormat.CSV, names, 0, 0, 60, Long.MIN_VALUE, Long.MAX_VALUE);
+        new FileExport(folder, request, JobProgress.NONE).run(new FairDay(ClockMode.LOG).node, () -> false);
+
+        assertHas("funding_report", ",FAIR,,1000,-0.000012500,GBP,-0.01250000000,0.20,0.19");
+        assertHas("expiry_report", ",CLUB,dan,600,-4");
+        assertHas("current_debts", ",CLUB,cat,GBP,200.00,,");
+        assertHas("current_derivatives", ",10000,28800000,3600000,,1709290800000000000,-0.03124");
     }
 
     private void assertHas(String table, String part) throws IOException {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.tallystick.archive.scenario.ChangingDay;
 import org.tallystick.archive.scenario.ClearedDay;
+import org.tallystick.archive.scenario.FairDay;
 import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.ProtectedDay;
 import org.tallystick.archive.scenario.Scenario;
@@ -83,6 +84,7 @@ class ExplainGoldenTest {
                 "clock reset",
                 differing(new SolventDay(ClockMode.LOG).withClockReset().node, "")
                         .replaceFirst("(?s)^.*?\\n(?=CLOCK_RESET)", ""));
+        TEXTS.put("fair clearing", differing(new FairDay(ClockMode.LOG).node, "DEBT cat REPAID.*"));
         TEXTS.put("venue changes", differing(new ChangingDay(ClockMode.LOG).node, "DELISTED.*|.*HAS_FUNDS.*"));
         Scenario day = new OrderTypesDay(ClockMode.LOG).node;
         List<Explanation> types = LongStream.rangeClosed(1, day.lastEvent())

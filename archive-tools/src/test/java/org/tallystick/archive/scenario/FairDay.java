@@ -88,7 +88,7 @@ public final class FairDay {
         ops.command("MarkRequest instrumentId=51 price=940");
     }
 
-    /** One stop precedes its position, one meets a band, and one a new tick. */
+    /** One stop precedes its position, two meet a band that has just moved, and one a new tick. */
     private void stops() {
         order(EVE, MAY).buy(4).limit(1_000).send();
         order(EVE, MAY).sell(6).stop(300).reduceOnly().send();
@@ -99,6 +99,7 @@ public final class FairDay {
         deposit(CAT, 2_000);
         trade(FAIR, DAN, CAT, 10, 930);
         order(DAN, FAIR).buy(1).limit(700).send();
+        order(EVE, FAIR).sell(1).stop(930).onMark().send();
         order(EVE, FAIR).sell(5).stop(931).onMark().reduceOnly().send();
         order(EVE, FAIR).sell(2).stop(603).limit(601).reduceOnly().send();
         ops.command("MarkRequest instrumentId=51 price=930");

@@ -80,6 +80,14 @@ public final class OrderTypesDay {
         upgrade(node, ops, version);
     }
 
+    /** Three members announce a version of the rules, and an operator asks for it. */
+    public static void upgradeMembers(Scenario node, ScenarioClient ops, int version) {
+        for (int member = 0; member < 3; member++) {
+            node.connect("tallystick-node-" + member + "/3r" + version);
+        }
+        upgrade(node, ops, version);
+    }
+
     /** Asks for a version of the rules. */
     public static void upgrade(Scenario node, ScenarioClient ops, int version) {
         UnsafeBuffer message =
@@ -196,10 +204,7 @@ public final class OrderTypesDay {
 
     /** Upgrades to version 5, where a question after an order makes the day's last event: the count of a session's reports. */
     public static Scenario countReports(Scenario day) {
-        for (int member = 0; member < 3; member++) {
-            day.connect("tallystick-node-" + member + "/3r5");
-        }
-        upgrade(day, day.client(Scenario.OPERATOR, "counts"), 5);
+        upgradeMembers(day, day.client(Scenario.OPERATOR, "counts"), 5);
         day.client("ALICE", "counts").limit(1, 90_100, 1, Side.BUY, 900, 1).indicative(1);
         return day;
     }

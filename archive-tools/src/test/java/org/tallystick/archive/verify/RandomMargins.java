@@ -3,7 +3,6 @@ package org.tallystick.archive.verify;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.SolventDay;
@@ -29,8 +28,7 @@ final class RandomMargins {
             int instrument = random.nextBoolean() ? SolventDay.OLD : SolventDay.SWAP;
             int account = SolventDay.FIRST_ACCOUNT + random.nextInt(SolventDay.ACCOUNTS.size());
             if (step == upgradeStep) {
-                IntStream.range(0, 3).forEach(member -> day.node.connect("tallystick-node-" + member + "/3r5"));
-                OrderTypesDay.upgrade(day.node, day.ops, 5);
+                OrderTypesDay.upgradeMembers(day.node, day.ops, 5);
             } else if (step > upgradeStep && random.nextInt(10) == 0) {
                 operateFairly(instrument);
             } else if (random.nextInt(3) == 0) {
@@ -117,7 +115,7 @@ final class RandomMargins {
 
     private void operateFairly(int instrument) {
         String of = " instrumentId=" + instrument;
-        switch (random.nextInt(12)) {
+        switch (random.nextInt(15)) {
             case 0, 1 -> day.ops.command("LiquidationFeeRequest" + of + " liquidationFeePpm=" + random.nextInt(9_000));
             case 2 ->
                 day.ops.command("FundingTermsRequest instrumentId=" + SolventDay.SWAP + " fundingPeriodMs="
@@ -136,6 +134,7 @@ final class RandomMargins {
                         .newTerm(0);
                 day.ops.command(OperatorCommand.of("ClockResetRequest").set("operatorTime", day.node.timeNs()));
             }
+            case 7, 8, 9 -> day.ops.command("MarkRequest" + of + " price=" + near(instrument, 60));
             default -> {
                 day.node.pass(random.nextLong(TimeUnit.SECONDS.toNanos(10))).timer(1);
                 List.of(SolventDay.OLD, SolventDay.SWAP)

@@ -78,6 +78,48 @@ final class SolvencyCheckTest {
             REFERENCES_FORGOTTEN | lastReference 102
             """;
 
+    private static final String FAIR_FORGERIES = """
+            SETTLEMENT_TERMS FAIR liquidation_fee_ppm=10000 | liquidationFeePpm 50001
+            SETTLEMENT_TERMS FAIR liquidation_fee_ppm=10000 | liquidationFeePpm 9990
+            BOOKED REFUND | amount 22265 fromBalance 37536 toBalance 22265
+            BOOKED REFUND 111
+            ACCEPTED .* S 15 @ 901 | leavesQty 14
+            ACCEPTED .* S 2 @ 890 | price 600
+            ACCEPTED .* S 2 @ 890 | price 400
+            SETTLEMENT_TERMS .* funding_interval | fundingPeriodMs 3600000
+            SETTLEMENT_TERMS .* funding_interval | fundingIntervalMs 1800000
+            PHASE FAIR CONTINUOUS
+            NEXT_FUNDING
+            MARK FAIR 1000 FUNDING | fundingFraction 583690901
+            MARK FAIR 1000 FUNDING | scheduledTime 1709283600000000000
+            MARK FAIR 1000 FUNDING rate | rate -12501
+            MARK FAIR 1000 FUNDING rate | rate -50000001
+            MARK FAIR 1000 FUNDING rate | scheduledTime 1709290800000000000
+            MARK FAIR 1000 FUNDING rate | markKind 1
+            BOOKED FUNDING 1.46 | amount 145 fromBalance 99855 toBalance 145
+            MARK .* PRE_FUNDING & BOOKED SETTLEMENT 1.00 & BOOKED SETTLEMENT 1.00 .*dan & SETTLED .* losses=1.00
+            MARK FAIR 930 TERMS | markKind 9
+            SETTLEMENT_TERMS MAY .* basis | basisPpm 40000
+            DEBT cat UNPAID
+            DEBT cat UNPAID | debt 125001
+            DEBT cat UNPAID | instrumentId 51
+            DEBT fox WRITTEN_OFF | accountId 53
+            BOOKED DEBT | amount 95001 fromBalance 79999 toBalance 95001
+            BOOKED DEBT | instrumentId 51 toBalance 109102
+            BOOKED DEBT & DEBT cat REPAID
+            BOOKED DEBT 100 & DEBT cat REPAID owes=200
+            PRICE_HELD MAY FINAL
+            PRICE_HELD MAY FINAL | price 500
+            BOOKED WITHDRAWAL 2.00 | fromAccountId 55 fromBalance 9675086
+            ACCEPTED .* B 1 @ 505 | accountId 55
+            POSITION_EXPIRED
+            POSITION_EXPIRED | price 601
+            POSITION_EXPIRED | accountId 55
+            POSITION_REDUCED .* MAY S 4 | leavesQty 1
+            CANCELLED .* DELEVERAGED
+            CANCELLED .* DELEVERAGED | orderId 27
+            """;
+
     private static List<String> lines(Scenario day) {
         List<String> lines = new ArrayList<>();
         FrameLines text = new FrameLines();
@@ -140,17 +182,41 @@ final class SolvencyCheckTest {
 
     @Test
     void shouldSayWhichRuleIsBroken() throws IOException {
+        assertBroken(DAY, LINES, FORGERIES, "verify/broken-rules.txt");
+    }
+
+    @Test
+    void shouldSayWhichRuleOfVersion5IsBroken() throws IOException {
+        assertBroken(FAIR, FAIR_LINES, FAIR_FORGERIES, "verify/broken-rules-5.txt");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "INDEX FAIR, MARK FAIR 1000 FUNDING | fundingFraction 583690901, expected 0.145836909 GBP",
+        "INDEX FAIR, BOOKED FUNDING 0.12 | amount 13 fromBalance 7 toBalance 99867, BOOKS_UNBALANCED",
+        "INDEX FAIR, AMENDED .* S 2 @ 605, has the price 601; expected a multiple of the tick 5",
+        "PRICE_HELD, BOOKED DEBT 100 & DEBT cat REPAID owes=200, that it repays its debt of 300.00 GBP",
+        "PRICE_HELD, MARK MAY 600 FINAL | price 60, the price jumps from 721 to 60"
+    })
+    void shouldTakePremiumDebtsAndHeldPricesFromASnapshot(String from, String forgery, String expected) {
+        String found = found(FAIR, events(FAIR_LINES, from)[0], forge(FAIR_LINES, forgery));
+
+        assertTrue(found.contains(expected), found);
+    }
+
+    private static void assertBroken(Scenario day, List<String> lines, String forgeries, String golden)
+            throws IOException {
         StringBuilder text = new StringBuilder();
-        FORGERIES
+        forgeries
                 .lines()
                 .forEach(forgery -> text.append(forgery)
                         .append("\n  ")
-                        .append(found(DAY, 1, forge(forgery)))
+                        .append(found(day, 1, forge(lines, forgery)))
                         .append('\n'));
 
-        Golden.check("verify/broken-rules.txt", text.toString());
+        Golden.check(golden, text.toString());
         assertEquals(
-                FORGERIES.lines().count(),
+                forgeries.lines().count(),
                 text.toString()
                         .lines()
                         .filter(line -> line.startsWith("  CLEARING_RULE_BROKEN"))

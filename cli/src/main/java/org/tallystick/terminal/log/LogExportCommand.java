@@ -80,10 +80,11 @@ public final class LogExportCommand extends TallyCommand {
             paramLabel = "NAME",
             split = ",",
             description = "Only these tables. A store always gets instruments, participants, accounts, sessions,"
-                    + " controls, assets, clearing_terms and margin_terms, and their changes."
+                    + " controls, assets, clearing_terms, margin_terms and settlement_terms, and their changes."
                     + " Files may also be views: trade_tape, order_life, order_status,"
                     + " market_stats, candles, participant_activity, statements, current_balances,"
                     + " current_positions, trial_balance, close_out_report, loss_shares,"
+                    + " funding_report, expiry_report, current_debts,"
                     + " deleveraging_report, liquidation_report, current_derivatives,"
                     + " current_instruments, current_participants, current_accounts.")
     private List<String> tables = List.of();

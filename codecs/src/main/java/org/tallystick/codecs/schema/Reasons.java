@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.schema.internal.Resources;
@@ -73,26 +74,35 @@ public final class Reasons {
 
     /** Why an event happens, by the name of its message and the reason that it states, or null. */
     public static Reason of(String event, String reason) {
-        return find(event, reason, "");
+        return of(event, reason, Rules.NEWEST);
     }
 
     /** The same for an event that happened under these rules. */
     public static Reason of(String event, String reason, Rules rules) {
-        return find(event, reason, rules.has(Rules.Feature.SOLVENCY) ? "" : "@3");
+        return Stream.of(event + '.' + reason, String.valueOf(reason), event)
+                .map(name -> find(name, rules))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseGet(() -> new Reason(List.of(), event));
     }
 
     /** The same for an event of an order, with the names of its flags in one text; null for no flags. */
     public static Reason ofOrder(String event, String reason, String flags) {
-        String onMark = reason + ".ON_MARK";
-        return of(event, flags != null && flags.contains("ON_MARK") && has(event, onMark) ? onMark : reason);
+        return ofOrder(event, reason, flags, Rules.NEWEST);
     }
 
-    private static Reason find(String event, String reason, String version) {
-        return Stream.of(event + '.' + reason, String.valueOf(reason), event)
-                .map(name -> REASONS.getOrDefault(name + version, REASONS.get(name)))
+    /** The same under these rules. */
+    public static Reason ofOrder(String event, String reason, String flags, Rules rules) {
+        String onMark = reason + ".ON_MARK";
+        return of(event, flags != null && flags.contains("ON_MARK") && has(event, onMark) ? onMark : reason, rules);
+    }
+
+    private static Reason find(String name, Rules rules) {
+        return IntStream.range(rules.version(), Rules.NEWEST.version())
+                .mapToObj(version -> REASONS.get(name + '@' + version))
                 .filter(Objects::nonNull)
                 .findFirst()
-                .orElseGet(() -> new Reason(List.of(), event));
+                .orElse(REASONS.get(name));
     }
 
     /** Whether the table has a line for this very pair. */

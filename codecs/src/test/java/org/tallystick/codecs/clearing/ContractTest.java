@@ -57,6 +57,18 @@ final class ContractTest {
     }
 
     @Test
+    void shouldRoundTheAnchorTowardTheIndexAndKeepItAValidPrice() {
+        Contract contract = future(TIERS, new Contract.Units(5, 1, 0, 0, 0, 0));
+
+        assertEquals(999, contract.anchor(999, ClearingTerms.ABSENT));
+        assertEquals(1_028, contract.anchor(999, 30_000));
+        assertEquals(970, contract.anchor(999, -30_000));
+        assertEquals(1, contract.anchor(1, -500_000));
+        assertEquals(Long.MAX_VALUE / 5, contract.anchor(Long.MAX_VALUE / 6, 500_000));
+        assertEquals(Long.MAX_VALUE, future(TIERS, WHOLE).anchor(Long.MAX_VALUE - 1, 500_000));
+    }
+
+    @Test
     void shouldGiveTheFiguresOfTheExamples() {
         Contract spot = new Contract(ClearingTerms.spot(8, 9, 1_000, 2_500), new Contract.Units(1, 1, 2, 0, 2, 3));
         assertEquals(10_040, spot.hold(exact(10), true, 1_001).saturated());

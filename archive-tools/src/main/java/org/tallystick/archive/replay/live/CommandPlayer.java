@@ -152,6 +152,7 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
                 exchange.upgrade(engine.venue().genesis().operator(), rules);
             }
             rulesVersion = rules;
+            timed.ledger = engine.venue().exchange().clearing().ledger();
             timed.hasAnchors = new Rules(rules).has(Rules.Feature.SOLVENCY);
             validator = CommandValidator.ofRules(rules);
         } else if (refused != RejectReason.NONE) {
@@ -254,6 +255,10 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
             renewExpiries(type, originalNs);
             leaveOut(type.field("markIntervalMs"));
             leaveOut(type.field("maxPriceAgeMs"));
+            leaveOut(type.field("fundingIntervalMs"));
+            if (timed.fundingRate != null) {
+                type.field("rate").put(sent, BODY, timed.fundingRate);
+            }
         }
         if (speed.isMax()) {
             session.client.connection().beginBundle();

@@ -5,11 +5,13 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.codecs.CallPhases;
+import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.entry.ClockResetRequestDecoder;
 import org.tallystick.codecs.entry.LimitRequestDecoder;
 import org.tallystick.codecs.entry.ScheduleRequestDecoder;
 import org.tallystick.codecs.entry.StepRequestDecoder;
 import org.tallystick.codecs.events.AuctionUncrossedDecoder;
+import org.tallystick.codecs.events.CommandRejectedDecoder;
 import org.tallystick.codecs.events.MarkSetDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderChangeRejectedDecoder;
@@ -25,24 +27,32 @@ import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.engine.ledger.ClearedInstrument;
+import org.tallystick.engine.ledger.Ledger;
 
 /**
  * What the original did by the clock of its log, which a play at another time and pace cannot repeat. So the play sets
- * no schedule, no interval of marks, no price age and no message rate. It sends the phases and marks as an operator's
+ * no schedule, no interval of marks or funding, no price age and no message rate. It sends phases, marks and funding as an operator's
  * commands, and omits what was rejected for the rate or a stale price.
  */
 final class TimedEffects {
-    /** Commands for the phases and marks that the original set by itself in its last transaction. */
+    /** Commands for the phases, marks and funding that the original set by itself in its last transaction. */
     final List<OperatorCommand> commands = new ArrayList<>();
 
     /** Whether a message rate limit rejected the command of that transaction. */
     boolean isThrottled;
 
-    /** Whether an order of that command was rejected for stale prices. */
+    /** Whether that command, or an order of it, was rejected for stale prices. */
     boolean isStale;
 
     /** Whether a given mark would also move the anchor and meet the price guard, which a timed one does not. */
     boolean hasAnchors;
+
+    /** The rate at which that command paid funding with a period; null if it did not. */
+    Long fundingRate;
+
+    /** That of the original. */
+    Ledger ledger;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final PhaseChangedDecoder changed = new PhaseChangedDecoder();
@@ -64,7 +74,14 @@ final class TimedEffects {
             if (mark.wrapAndApplyHeader(event.buffer(), event.offset(), header).markKind() == MarkKind.TIMED) {
                 OperatorCommand computed = OperatorCommand.of("MarkRequest").set("instrumentId", mark.instrumentId());
                 commands.add(hasAnchors ? computed : computed.set("price", mark.price()));
+            } else if (mark.fundingFraction() != MarkSetDecoder.fundingFractionNullValue()) {
+                onFunding();
             }
+        } else if (event.templateId() == CommandRejectedDecoder.TEMPLATE_ID) {
+            isStale |= new CommandRejectedDecoder()
+                            .wrapAndApplyHeader(event.buffer(), event.offset(), header)
+                            .reason()
+                    == RejectReason.STALE_PRICE;
         } else if (event.templateId() == OrderRejectedDecoder.TEMPLATE_ID
                 || event.templateId() == OrderChangeRejectedDecoder.TEMPLATE_ID) {
             WireMessage rejection = WireSchema.events().message(event.templateId());
@@ -73,6 +90,29 @@ final class TimedEffects {
             WireField kind = rejection.field("limitKind");
             isThrottled |= Scale.isThere(kind, event.blockLength())
                     && kind.number(event.buffer(), event.block()) == LimitKind.MESSAGE_RATE.value();
+        }
+    }
+
+    private void onFunding() {
+        ClearedInstrument perpetual = ledger.instruments().get(mark.instrumentId());
+        if (perpetual == null) {
+            // The same transaction has delisted it.
+            return;
+        }
+        long rate = new ExactNumber()
+                .read(mark.buffer(), mark.offset() + MarkSetDecoder.fundingPerLotEncodingOffset())
+                .multiply(1_000_000_000)
+                .add(mark.fundingFraction())
+                .multiply(perpetual.contract().units().tickSize())
+                .divide(perpetual.contract().tickValue())
+                .divide(mark.price())
+                .saturated();
+        if (mark.scheduledTime() == MarkSetDecoder.scheduledTimeNullValue()) {
+            fundingRate = rate;
+        } else {
+            commands.add(OperatorCommand.of("FundingRequest")
+                    .set("instrumentId", mark.instrumentId())
+                    .set("rate", rate));
         }
     }
 
@@ -110,5 +150,6 @@ final class TimedEffects {
         uncrossedId = 0;
         isThrottled = false;
         isStale = false;
+        fundingRate = null;
     }
 }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -23,15 +24,20 @@ import org.tallystick.archive.query.CloseOutSearch;
 import org.tallystick.archive.replay.RecordedMarket;
 import org.tallystick.archive.replay.ReplayPlan;
 import org.tallystick.archive.scenario.ClearedDay;
+import org.tallystick.archive.scenario.FairDay;
 import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.ProtectedDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.ScenarioClient;
 import org.tallystick.archive.scenario.SolventDay;
+import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
+import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.verify.RecordVerification;
 import org.tallystick.archive.verify.VerifyReport;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.types.ClockMode;
@@ -155,6 +161,33 @@ class LivePlayTest {
                 .run();
 
         assertTrue(result.isSame(), result::toString);
+    }
+
+    /** The original's funding accrued over an hour. */
+    @Test
+    void shouldPlayScheduledFundingAtItsOriginalRate(@TempDir Path played) throws IOException {
+        Scenario day = new FairDay(ClockMode.LOG).node.pass(TimeUnit.MINUTES.toNanos(1));
+        day.client(Scenario.OPERATOR, "funding").command("FundingRequest instrumentId=51");
+
+        new LivePlay(day, ReplayPlan.all(), Speed.MAX, played, JobProgress.NONE).run();
+
+        assertEquals(transfers(day), transfers(NodeFolder.open(played)));
+    }
+
+    private static List<Long> transfers(NodeSource node) {
+        List<Long> amounts = new ArrayList<>();
+        try (EventReader reader = new EventReader(node, (seq, topic, templateId, buffer, offset, length) -> {
+            if (templateId == TransferBookedDecoder.TEMPLATE_ID) {
+                amounts.add(new TransferBookedDecoder()
+                        .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
+                        .amount());
+            }
+        })) {
+            while (reader.next()) {
+                assertNull(reader.damage());
+            }
+        }
+        return amounts;
     }
 
     /** In clock mode LOG, the day of the calendar is long past when it is played. */

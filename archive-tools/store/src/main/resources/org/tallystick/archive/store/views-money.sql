@@ -112,12 +112,15 @@ SELECT c.seq, c.engine_time, r.mark_seq, r.symbol, c.account_id, n.participant, 
     scaled(c.maintenance_units, u.amount_unit) AS maintenance,
     coalesce(scaled(c.charge_units, u.amount_unit), greatest(scaled(c.backing_units, u.amount_unit), 0)) AS to_pool,
     r.from_pool AS run_from_pool, r.from_common_pool AS run_from_common_pool, r.gains - r.paid AS run_haircuts,
-    scaled(coalesce(c.previous_position_units, c.position_units), u.qty_unit) AS previous_position
+    scaled(coalesce(c.previous_position_units, c.position_units), u.qty_unit) AS previous_position,
+    scaled(coalesce(f.amount_units, 0), u.amount_unit) AS refund
 FROM close_outs c
 JOIN run_report r ON r.instrument_id = c.instrument_id AND r.log_position = c.log_position AND c.seq BETWEEN r.mark_seq AND r.next_mark_seq
 JOIN contract_units u ON u.instrument_id = c.instrument_id
 LEFT JOIN transfers t ON t.log_position = c.log_position AND t.from_account_id = c.account_id AND t.to_ledger = 'SETTLEMENT'
     AND t.seq BETWEEN r.mark_seq AND c.seq
+LEFT JOIN transfers f ON f.log_position = c.log_position AND f.to_account_id = c.account_id AND f.instrument_id = c.instrument_id
+    AND f.kind = 'REFUND' AND f.seq BETWEEN c.seq AND r.next_mark_seq
 LEFT JOIN unpaid_losses l ON l.log_position = c.log_position AND l.account_id = c.account_id AND l.seq BETWEEN r.mark_seq AND c.seq
 LEFT JOIN account_names n ON n.account_id = c.account_id
 
@@ -156,6 +159,35 @@ SELECT l.seq, l.engine_time, l.log_position, u.symbol, scaled(l.position_units, 
 FROM liquidations l
 JOIN contract_units u ON u.instrument_id = l.instrument_id
 
+-- Every funding. What a lot owed has nine decimals more than its asset.
+CREATE OR REPLACE VIEW funding_report AS
+SELECT m.seq, m.engine_time, m.log_position, u.symbol, m.scheduled_time_ns, r.mark, scaled(m.rate_ppb, 0.000000001) AS rate, u.asset,
+    scaled(${try}(CAST(m.funding_per_lot_units AS ${whole}) * 1000000000 + coalesce(m.funding_fraction, 0)), u.amount_unit * 0.000000001) AS per_lot,
+    r.collected, r.paid
+FROM marks m
+JOIN run_report r ON r.mark_seq = m.seq
+JOIN contract_units u ON u.instrument_id = m.instrument_id
+WHERE m.kind = 'FUNDING'
+
+-- Every position that ended at a final price, under all versions of the rules.
+CREATE OR REPLACE VIEW expiry_report AS
+SELECT p.seq, p.engine_time, p.log_position, u.symbol, p.account_id, n.participant, n.name AS account,
+    scaled(p.price_units, u.price_unit) AS price, -scaled(p.change_units, u.qty_unit) AS position
+FROM position_changes p
+JOIN contract_units u ON u.instrument_id = p.instrument_id
+LEFT JOIN account_names n ON n.account_id = p.account_id
+WHERE p.kind = 'EXPIRY'
+
+-- What accounts owe now. The fund is NULL for the common one, which inherits the claims of an expired derivative.
+CREATE OR REPLACE VIEW current_debts AS
+SELECT d.account_id, n.participant, n.name AS account, a.asset, scaled(d.debt_units, a.amount_unit) AS debt,
+    CASE WHEN d.instrument_id NOT IN (SELECT instrument_id FROM marks WHERE kind = 'FINAL') THEN i.symbol END AS fund, d.seq AS changed_seq
+FROM debts d
+JOIN asset_units a ON a.asset_id = d.asset_id
+LEFT JOIN account_names n ON n.account_id = d.account_id
+LEFT JOIN instrument_states i ON i.instrument_id = d.instrument_id
+WHERE d.debt_units > 0 AND d.seq IN (SELECT max(seq) FROM debts GROUP BY account_id, asset_id)
+
 -- The margin terms that each listed derivative has now: the last that were set, or else those of its definition.
 CREATE OR REPLACE VIEW current_margin_terms AS
 SELECT instrument_id, house_range_ppm, max_price_age_ms, tiers, seq AS changed_seq
@@ -176,17 +208,25 @@ JOIN contract_units c ON c.instrument_id = m.instrument_id
 CROSS JOIN LATERAL ${tiers}
 
 -- Prices and safeguards of each derivative now. Each array is the latest row, since it begins with seq. A later amendment has rounded its price.
+-- An anchor has the basis that was in force when its index price came.
 CREATE OR REPLACE VIEW current_derivatives AS
 SELECT t.instrument_id, u.symbol, c.clearing_kind, u.asset, coalesce(m.expired, false) AS expired,
     NOT coalesce(m.expired, false) AND (i.latest IS NULL OR (SELECT max(rules_version) FROM controls) < 4) AS unprotected,
     scaled(m.latest[2], u.price_unit) AS mark,
     scaled(CASE WHEN a.seq > i.latest[1] THEN a.index_price_units ELSE i.latest[2] END, u.price_unit) AS index_price,
-    scaled(CASE WHEN a.seq > (greatest(i.latest, m.given))[1] THEN a.anchor_price_units ELSE (greatest(i.latest, m.given))[2] END, u.price_unit) AS anchor,
+    scaled(CASE WHEN a.seq > (greatest(i.latest, m.given))[1] THEN a.anchor_price_units
+        WHEN e.basis_ppm IS NOT NULL AND i.latest = greatest(i.latest, m.given) THEN least(
+            i.latest[2] + ${div}(${div}(CAST(i.latest[2] AS ${whole}), s.tick_size_units) * e.basis_ppm, 1000000) * s.tick_size_units,
+            ${div}(9223372036854775807, s.tick_size_units) * s.tick_size_units)
+        ELSE (greatest(i.latest, m.given))[2] END, u.price_unit) AS anchor,
     (greatest(i.latest, m.given))[3] AS anchor_time_ns,
     t.house_range_ppm, t.max_price_age_ms, g.max_jump,
     CASE WHEN h.latest > greatest(i.latest, m.given) AND NOT m.expired
         THEN scaled(CASE WHEN a.seq > h.latest[1] THEN a.held_price_units ELSE h.latest[2] END, u.price_unit) END AS held_price,
-    scaled(coalesce(b.latest[2], 0), u.amount_unit) AS budget
+    scaled(coalesce(b.latest[2], 0), u.amount_unit) AS budget,
+    z.liquidation_fee_ppm, z.funding_period_ms, z.funding_interval_ms, z.basis_ppm,
+    CASE WHEN NOT m.expired THEN f.next_funding_time_ns END AS next_funding_time_ns,
+    CASE WHEN NOT m.expired THEN scaled(f.next_funding_rate_ppb, 0.000000001) END AS next_funding_rate
 FROM current_margin_terms t
 JOIN clearing_terms c ON c.instrument_id = t.instrument_id
 JOIN contract_units u ON u.instrument_id = t.instrument_id
@@ -204,3 +244,13 @@ LEFT JOIN (SELECT instrument_id, max(ARRAY[seq, amount_units]) AS latest FROM li
 LEFT JOIN (
     SELECT instrument_id, max_jump FROM price_guards WHERE seq IN (SELECT max(seq) FROM price_guards GROUP BY instrument_id)
 ) g ON g.instrument_id = t.instrument_id
+LEFT JOIN (
+    SELECT * FROM settlement_terms WHERE seq IN (SELECT max(seq) FROM settlement_terms GROUP BY instrument_id)
+) z ON z.instrument_id = t.instrument_id
+LEFT JOIN (
+    SELECT instrument_id, basis_ppm, seq, coalesce(lead(seq) OVER (PARTITION BY instrument_id ORDER BY seq), 9223372036854775807) AS next_seq
+    FROM settlement_terms
+) e ON e.instrument_id = t.instrument_id AND i.latest[1] BETWEEN e.seq AND e.next_seq
+LEFT JOIN (
+    SELECT * FROM funding_forecasts WHERE seq IN (SELECT max(seq) FROM funding_forecasts GROUP BY instrument_id)
+) f ON f.instrument_id = t.instrument_id
