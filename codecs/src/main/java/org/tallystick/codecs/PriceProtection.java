@@ -29,6 +29,15 @@ public final class PriceProtection {
         /** Nothing is set. */
         public static final Settings NONE = new Settings(ABSENT, ABSENT, ABSENT, ABSENT_INT, ABSENT_INT, ABSENT_INT);
 
+        /** What the tools set. The collar is wider than the bands, so that a limit order can start an auction. Ticks keep small prices trading. */
+        public static final Settings DEFAULTS = new Settings(
+                20 * MessageLimits.DECIMAL_ONE,
+                5 * MessageLimits.DECIMAL_ONE,
+                10 * MessageLimits.DECIMAL_ONE,
+                10,
+                120,
+                30);
+
         /** Whether there is a dynamic or a static band. */
         public boolean hasBand() {
             return dynamicBand != ABSENT || staticBand != ABSENT;

@@ -12,6 +12,7 @@ import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.JsonFile;
 import org.tallystick.flow.generate.CrashOptions;
+import org.tallystick.flow.generate.FallOptions;
 import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.generate.FlowProfile;
 import org.tallystick.terminal.console.ExitCodes;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {"0:done", "1:the files could not be written"})
 public final class FlowGenerateCommand extends TallyCommand {
+    private static final long DEFAULT_COUNT = 1_000_000;
     private static final int ROWS_A_STEP = 1 << 14;
 
     @Option(
@@ -41,8 +43,8 @@ public final class FlowGenerateCommand extends TallyCommand {
             description = "What the flow is like, one of ${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}.")
     private FlowProfile profile;
 
-    @Option(names = "--count", paramLabel = "N", description = "Number of data rows; default: ${DEFAULT-VALUE}.")
-    private long count = 1_000_000;
+    @Option(names = "--count", paramLabel = "N", description = "Number of data rows; default: " + DEFAULT_COUNT + ".")
+    private Long statedCount;
 
     @Option(names = "--seed", paramLabel = "N", description = "Any 64-bit number; default: ${DEFAULT-VALUE}.")
     private long seed = 1;
@@ -59,6 +61,23 @@ public final class FlowGenerateCommand extends TallyCommand {
             paramLabel = "USD",
             description = "Profile liquidation: what the insurance fund may spend on liquidation orders; default: 0.")
     private BigDecimal budget;
+
+    @Option(
+            names = "--fall",
+            paramLabel = "PERCENT",
+            description = "Profile ordinary-fall: how far the price falls, 1 to 90; default: 20.")
+    private Integer fall;
+
+    @Option(
+            names = "--max-leverage",
+            paramLabel = "N",
+            description = "Profile ordinary-fall: the highest leverage, 2 to 200; default: 50.")
+    private Integer maxLeverage;
+
+    @Option(
+            names = "--protect",
+            description = "Profile ordinary-fall: set the collar and price bands of 'instrument add --protect'.")
+    private boolean isProtected;
 
     @Mixin
     private FlowRulesOption rules;
@@ -77,13 +96,19 @@ public final class FlowGenerateCommand extends TallyCommand {
     public Integer call() throws IOException {
         check(accounts == null || profile == FlowProfile.LIQUIDATION, "--accounts is for --profile liquidation");
         check(budget == null || profile == FlowProfile.LIQUIDATION, "--budget is for --profile liquidation");
-        FlowGenerator generator = checked("", this::generator);
+        boolean isFall = profile == FlowProfile.ORDINARY_FALL;
+        check(
+                isFall || fall == null && maxLeverage == null && !isProtected,
+                "--fall, --max-leverage and --protect are for --profile ordinary-fall");
+        check(!isFall || statedCount == null, "--count is not for --profile ordinary-fall, which lasts 20 minutes");
+        long mostRows = statedCount == null ? DEFAULT_COUNT : statedCount;
+        FlowGenerator generator = checked("", () -> generator(mostRows));
         Path instruments = checked("", () -> InstrumentsFile.beside(out));
         Files.createDirectories(out.toAbsolutePath().getParent());
         Map<FlowAction, Long> actions = new EnumMap<>(FlowAction.class);
         FlowAction.NAMED.forEach(action -> actions.put(action, 0L));
         long beganNs = System.nanoTime();
-        try (Progress progress = Progress.on(err(), "generating", "rows", count)) {
+        try (Progress progress = Progress.on(err(), "generating", "rows", mostRows)) {
             generator.write(out, row -> {
                 actions.merge(row.action, 1L, Long::sum);
                 if (row.number % ROWS_A_STEP == 0) {
@@ -92,6 +117,7 @@ public final class FlowGenerateCommand extends TallyCommand {
             });
         }
         long wallNs = System.nanoTime() - beganNs;
+        long count = actions.values().stream().mapToLong(Long::longValue).sum();
         long bytes = Files.size(out);
         say("%s: %,d rows, %,d bytes", out, count, bytes);
         long assets = generator.instruments().all().stream()
@@ -119,7 +145,15 @@ public final class FlowGenerateCommand extends TallyCommand {
         return ExitCodes.DONE;
     }
 
-    private FlowGenerator generator() {
+    private FlowGenerator generator(long count) {
+        if (profile == FlowProfile.ORDINARY_FALL) {
+            return FlowGenerator.ofFall(
+                    new FallOptions(
+                            fall == null ? FallOptions.DEFAULT.percent() : fall,
+                            maxLeverage == null ? FallOptions.DEFAULT.maxLeverage() : maxLeverage,
+                            isProtected),
+                    seed);
+        }
         if (profile != FlowProfile.LIQUIDATION) {
             return new FlowGenerator(profile, count, seed);
         }

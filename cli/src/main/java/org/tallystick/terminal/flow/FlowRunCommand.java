@@ -268,6 +268,13 @@ public final class FlowRunCommand extends TallyCommand {
                 sums.asset(),
                 sums.budgetSpent(),
                 sums.asset());
+        say(
+                "  deleveraged: %s; margin that liquidated traders kept: %s; result of the insurance funds: %s %s",
+                percent(sums.deleveragedPercent()), percent(sums.marginKeptPercent()), sums.fundResult(), sums.asset());
+    }
+
+    private static String percent(String figure) {
+        return figure == null ? "none" : figure + "%";
     }
 
     private void report(RunSummary.Earlier found) {

@@ -39,14 +39,26 @@ record PaperRows(Names names, PaperFlow flow, boolean isExact) {
 
     static String[] describe(Funds funds) {
         return new String[] {
-            "asset", funds.balance().asset().symbol(),
-            "deposited", funds.deposited().toPlainString(),
-            "balance", funds.balance().balance().toPlainString(),
-            "change", funds.change().toPlainString(),
-            "fees", funds.fees().toPlainString(),
-            "hold", funds.balance().hold().toPlainString(),
-            "margin", funds.balance().margin().toPlainString(),
-            "available", funds.balance().available().toPlainString()
+            "asset",
+            funds.balance().asset().symbol(),
+            "deposited",
+            funds.deposited().toPlainString(),
+            "balance",
+            funds.balance().balance().toPlainString(),
+            "change",
+            funds.change().toPlainString(),
+            "fees",
+            funds.fees().toPlainString(),
+            "hold",
+            funds.balance().hold().toPlainString(),
+            "margin",
+            funds.balance().margin().toPlainString(),
+            "available",
+            funds.balance().available().toPlainString(),
+            "funding",
+            funds.funding().toPlainString(),
+            "debt",
+            funds.balance().debt().toPlainString()
         };
     }
 

@@ -186,7 +186,17 @@ final class PaperScreen implements DropCopyListener, MarketListener {
         ArrayNode closeOuts = event.putArray("close_outs");
         ArrayNode deleveragings = event.putArray("deleveragings");
         TextTable money = new TextTable(
-                "account", "asset", "deposited", "balance", "change", "fees", "hold", "margin", "available");
+                "account",
+                "asset",
+                "deposited",
+                "balance",
+                "change",
+                "fees",
+                "hold",
+                "margin",
+                "available",
+                "funding",
+                "debt");
         TextTable risks =
                 new TextTable("account", "symbol", "mark", "unsettled", "initial", "maintenance", "liquidation");
         List<String> closed = new ArrayList<>();

@@ -1,5 +1,7 @@
 package org.tallystick.terminal.reference;
 
+import static org.tallystick.codecs.PriceProtection.Settings.DEFAULTS;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +10,6 @@ import org.tallystick.archive.internal.TextTable;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.protection.Limit;
 import org.tallystick.client.trading.Tradable;
-import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.terminal.desk.Amounts;
@@ -34,10 +35,6 @@ import picocli.CommandLine.Parameters;
             "  tally instrument protect ABC --collar off"
         })
 final class ProtectCommand extends DeskCommand {
-    /** The collar is wider than the bands, so that a limit order can start an auction. Ticks keep small prices trading. */
-    static final PriceProtection.Settings DEFAULTS = new PriceProtection.Settings(
-            20 * MessageLimits.DECIMAL_ONE, 5 * MessageLimits.DECIMAL_ONE, 10 * MessageLimits.DECIMAL_ONE, 10, 120, 30);
-
     private static final String REQUEST = "ProtectionRequest";
 
     @Parameters(paramLabel = "SYMBOL", description = "The instrument.")

@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.flow.FlowReader;
@@ -79,6 +80,31 @@ final class FlowGenerateCommandTest {
                 folder.resolve("a.csv"));
         assertWrongUsage("Missing required option: '--out=FILE'");
         assertEquals(ExitCodes.WRONG_USAGE, tally.execute("flow"));
+    }
+
+    @Test
+    void shouldWriteAnOrdinaryFallWithItsOptions() throws IOException {
+        Path flow = folder.resolve("a.csv");
+        assertWrongUsage("are for --profile ordinary-fall", "--protect", "--out", flow);
+        assertWrongUsage("--count is not for", "--profile=ordinary-fall", "--count=5", "--out", flow);
+        assertWrongUsage("must be 1 to 90 percent", "--profile=ordinary-fall", "--fall=100", "--out", flow);
+
+        assertEquals(
+                ExitCodes.DONE,
+                run("--profile=ordinary-fall", "--fall=30", "--max-leverage=10", "--protect", "--out", flow),
+                err::toString);
+
+        List<String> rows = Files.readAllLines(flow);
+        List<String> index = rows.stream()
+                .filter(row -> row.contains("INDEX"))
+                .map(row -> row.split(",")[7])
+                .toList();
+        assertEquals(
+                List.of("1000.00", "900.00", "800.00", "700.00"),
+                List.of(index.get(0), index.get(585), index.get(615), index.get(1200)));
+        assertTrue(rows.get(4).endsWith(",20,5,10,10,120,30"), rows.get(4));
+        assertTrue(Files.readString(folder.resolve("a.instruments.csv")).contains("100000,50000"));
+        assertTrue(out.toString().startsWith(flow + ": 31,606 rows"), out::toString);
     }
 
     @Test

@@ -66,6 +66,12 @@ final class FlowRunCommandTest {
                                 + " haircuts 0.00 USD, budget spent 0.00 USD"),
                 out.toString().lines().filter(line -> line.startsWith("NEAR")).toList());
         assertTrue(Files.readString(results.resolve("summary.json")).contains("\"deleveraged_lots\" : \"3\""));
+        assertTrue(
+                out.toString()
+                        .contains(
+                                "deleveraged: 42.9%; margin that liquidated traders kept: 84.3%; result of the insurance funds: 3.29 USD"),
+                out::toString);
+        assertTrue(Files.readString(results.resolve("summary.json")).contains("\"margin_kept_percent\" : \"84.3\""));
         assertEquals(CommandLine.ExitCode.USAGE, run(example, "--out", results, "--rules", "6"));
         assertTrue(err.toString().contains("expected 3 to 5 but was '6'"), err::toString);
     }

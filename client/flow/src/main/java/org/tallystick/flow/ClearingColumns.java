@@ -2,6 +2,10 @@ package org.tallystick.flow;
 
 import static org.tallystick.codecs.clearing.ClearingTerms.ABSENT;
 import static org.tallystick.codecs.clearing.Contract.MILLION;
+import static org.tallystick.flow.SettlementColumns.BASIS;
+import static org.tallystick.flow.SettlementColumns.FEE;
+import static org.tallystick.flow.SettlementColumns.INTERVAL;
+import static org.tallystick.flow.SettlementColumns.PERIOD;
 import static org.tallystick.flow.TermsColumns.PRICE_AGE;
 import static org.tallystick.flow.TermsColumns.TIER_FORM;
 import static org.tallystick.flow.TermsColumns.text;
@@ -21,6 +25,7 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.ClearingTerms.Tier;
 import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.schema.CsvText;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -41,9 +46,10 @@ public final class ClearingColumns {
             "house_range_ppm",
             "max_positions");
 
-    /** With the price age, which is set by a command after the definition. */
-    static final List<String> ALL_HEADERS =
-            Stream.concat(HEADERS.stream(), Stream.of(PRICE_AGE)).toList();
+    /** With the price age and the settlement terms, which commands set after the definition. */
+    static final List<String> ALL_HEADERS = Stream.of(HEADERS, List.of(PRICE_AGE), SettlementColumns.HEADERS)
+            .flatMap(List::stream)
+            .toList();
 
     private static final Pattern TIER = Pattern.compile("([^/]+)/(\\d{1,7})/(\\d{1,7})");
 
@@ -94,15 +100,26 @@ public final class ClearingColumns {
     void finish() throws FlowFormatException {
         if (before.hasAssets()) {
             checkEarlierRows();
+            SettlementColumns.HEADERS.forEach(this::warnOfSpelling);
         } else {
             before.ignoredColumns(List.copyOf(passedOver));
         }
     }
 
+    /** A file for older rules may have a column of its own with a similar name, so this is no fault. */
+    private void warnOfSpelling(String header) {
+        try {
+            rows.checkSpelling(column(header));
+        } catch (FlowFormatException e) {
+            before.warn(e.getMessage());
+        }
+    }
+
     private void checkEarlierRows() throws FlowFormatException {
-        for (String header : ALL_HEADERS) {
+        for (String header : HEADERS) {
             rows.checkSpelling(column(header));
         }
+        rows.checkSpelling(column(PRICE_AGE));
         if (firstFault != null) {
             throw firstFault;
         }
@@ -152,7 +169,28 @@ public final class ClearingColumns {
                 "the value of a lot at one tick",
                 units(spec, quote, quote).tickValue(terms.multiplier()),
                 quote);
+        before.settlementTerms(before.count(), settlementTerms(new Contract(terms, units(spec, quote, quote))));
         return terms;
+    }
+
+    private SettlementTerms settlementTerms(Contract contract) throws FlowFormatException {
+        ClearingKind kind = contract.terms().kind();
+        for (String header : kind == ClearingKind.PERPETUAL ? List.of(BASIS) : List.of(PERIOD, INTERVAL)) {
+            if (!isNone(header)) {
+                throw rows.unexpected(column(header), "empty: a " + kind + " does not have it");
+            }
+        }
+        int leastMs = SettlementTerms.MIN_FUNDING_MS;
+        int mostBasis = SettlementTerms.DEFAULT_MAX_BASIS_PPM;
+        return new SettlementTerms(
+                whole(FEE, 0, contract.rangePpm(), ABSENT),
+                kind == ClearingKind.PERPETUAL ? whole(PERIOD, leastMs, Integer.MAX_VALUE, ABSENT) : ABSENT,
+                isNone(INTERVAL) ? ABSENT : whole(INTERVAL, leastMs, Integer.MAX_VALUE),
+                isNone(BASIS) ? ABSENT : whole(BASIS, -mostBasis, mostBasis));
+    }
+
+    private boolean isNone(String header) {
+        return rows.isMissing(column(header)) || rows.decimal(column(header), 0) == 0;
     }
 
     /** A field may state its default, as programs do that fill every field. */
@@ -195,6 +233,9 @@ public final class ClearingColumns {
             String bound = switch (header) {
                 case "maker_fee_ppm" -> ", since taker_fee_ppm is " + greatest;
                 case "maintenance_ppm" -> ", below initial_ppm";
+                case FEE -> ", the rate of the liquidation range";
+                case INTERVAL -> ", or 0 for no schedule";
+                case BASIS -> "; a BASIS row with max_basis_ppm can set more";
                 default -> "";
             };
             throw rows.unexpected(column(header), "a whole number from " + least + " to " + greatest + bound);

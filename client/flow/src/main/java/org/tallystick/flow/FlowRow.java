@@ -3,6 +3,7 @@ package org.tallystick.flow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.FieldKind;
@@ -79,6 +80,9 @@ public final class FlowRow implements Cloneable {
     /** In a flow with assets: what is wrong with its first number that is {@link #TOO_MANY_DECIMALS}, or too large. Else null. */
     public RowRefusal refusal;
 
+    /** Tells the reader the outcome of a row that {@link #takesOverSymbol}. Only command rows set it. */
+    Consumer<Boolean> takeover;
+
     /** Whether the next row continues this mass quote or calendar. */
     public boolean isContinued;
 
@@ -118,6 +122,16 @@ public final class FlowRow implements Cloneable {
     public FlowRow() {
         clearExtended();
         clear();
+    }
+
+    /** Whether it gives an instrument the symbol of another. Its sender calls {@link #onTakeover} before it reads on. */
+    public boolean takesOverSymbol() {
+        return command != null && takeover != null;
+    }
+
+    /** Decides which instrument later rows mean by that symbol. */
+    public void onTakeover(boolean isApplied) {
+        takeover.accept(isApplied);
     }
 
     /** Empties all fields; {@link #number} and {@link #timeNs} become 0, the action null. */

@@ -1,6 +1,7 @@
 package org.tallystick.flow;
 
 import java.io.IOException;
+import java.util.Set;
 import org.tallystick.codecs.entry.LimitRequestEncoder;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.LimitKind;
@@ -13,6 +14,9 @@ public final class FlowRules {
     /** The version that brought price ages, parameter changes, position limits and stops on the mark price. */
     public static final int SOLVENT = 4;
 
+    /** The version that brought settlement terms. */
+    public static final int FAIR = 5;
+
     private FlowRules() {}
 
     /** Fails with the remedy if the instruments need newer rules than these. */
@@ -20,7 +24,13 @@ public final class FlowRules {
         if (instruments.hasAssets() && version < PROTECTED) {
             throw tooOld("an asset", PROTECTED, version);
         }
-        for (InstrumentSpec spec : instruments.all()) {
+        for (int i = 0; i < instruments.count(); i++) {
+            InstrumentSpec spec = instruments.get(i);
+            Set<String> stated =
+                    SettlementColumns.fields(instruments.settlementTerms(i)).keySet();
+            if (!stated.isEmpty() && version < FAIR) {
+                throw tooOld(stated.iterator().next() + " of " + spec.symbol(), FAIR, version);
+            }
             if (spec.hasPriceAge() && version < SOLVENT) {
                 throw tooOld("max_price_age_ms of " + spec.symbol(), SOLVENT, version);
             }

@@ -3,14 +3,18 @@ package org.tallystick.flow;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.clearing.SettlementTerms;
 
 /** The instruments and assets of a flow, numbered from 0 as their file lists them; each has a symbol of its own. */
 public final class Instruments {
     private final List<InstrumentSpec> specs = new ArrayList<>();
     private final NameTable symbols = new NameTable();
+    private final Map<Integer, SettlementTerms> settlementTerms = new HashMap<>();
     private boolean hasAssets;
     private final List<String> warnings = new ArrayList<>();
     private List<String> ignoredColumns = List.of();
@@ -61,6 +65,15 @@ public final class Instruments {
     public int amountDecimals(int index) {
         ClearingTerms terms = get(index).clearing();
         return get(terms == null ? index : terms.quoteAssetId() - 1).qtyDecimals();
+    }
+
+    /** The settlement terms that the file states for an instrument. An absent one keeps the exchange's default. */
+    public SettlementTerms settlementTerms(int index) {
+        return settlementTerms.getOrDefault(index, SettlementTerms.NONE);
+    }
+
+    void settlementTerms(int index, SettlementTerms terms) {
+        settlementTerms.put(index, terms);
     }
 
     /** The columns of clearing that are filled in although their file has no asset, and which therefore mean nothing. */

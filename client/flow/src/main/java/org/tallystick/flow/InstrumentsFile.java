@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -215,6 +217,9 @@ public final class InstrumentsFile {
         List<String> fields = new ArrayList<>(ownFields(spec));
         fields.addAll(ClearingColumns.fields(spec.clearing(), id -> instruments.get(id - 1)));
         fields.add(TermsColumns.text(spec.maxPriceAgeMs(), ClearingTerms.ABSENT));
+        Map<String, Integer> terms =
+                SettlementColumns.fields(instruments.settlementTerms(instruments.find(spec.symbol())));
+        SettlementColumns.HEADERS.forEach(header -> fields.add(Objects.toString(terms.get(header), "")));
         if (!BigDecimal.ONE.equals(spec.multiplier())) {
             fields.set(COLUMNS.indexOf("multiplier"), spec.multiplier().toPlainString());
         }

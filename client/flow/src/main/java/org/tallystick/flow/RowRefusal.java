@@ -21,9 +21,10 @@ public record RowRefusal(RejectReason reason, String detail) {
         List<String> kinds = switch (action) {
             case "DEPOSIT", "WITHDRAW", "TRANSFER" -> List.of("ASSET");
             case "INSURE", "PAYOUT" -> List.of("ASSET", "FUTURE", "PERPETUAL");
-            case "MARK", "INDEX", "FINAL", "TERMS", "BUDGET", "PRICE_GUARD", "CONFIRM_PRICE" ->
+            case "MARK", "INDEX", "FINAL", "TERMS", "BUDGET", "PRICE_GUARD", "CONFIRM_PRICE", "LIQUIDATION_FEE" ->
                 List.of("FUTURE", "PERPETUAL");
-            case "FUNDING" -> List.of("PERPETUAL");
+            case "FUNDING", "FUNDING_TERMS" -> List.of("PERPETUAL");
+            case "BASIS" -> List.of("FUTURE");
             default -> INSTRUMENTS;
         };
         return kinds.contains(symbol.kindWord())

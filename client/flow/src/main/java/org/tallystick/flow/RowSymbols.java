@@ -3,6 +3,7 @@ package org.tallystick.flow;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.agrona.collections.Int2IntHashMap;
 import org.tallystick.codecs.schema.FieldKind;
 
@@ -27,18 +28,20 @@ final class RowSymbols {
         return holder < 0 ? instruments.find(text, start, end) : holder;
     }
 
-    /** Rows are read ahead of the exchange, so this assumes that it accepts each one that names a free symbol. */
+    /** Rows are read ahead of the exchange, so this assumes that it accepts each one that names a free symbol, until {@link FlowRow#onTakeover} says otherwise. */
     void follow(FlowRow row) {
+        row.takeover = null;
         String action = row.actionWord();
         if ("RENAME".equals(action)) {
-            rename(row.symbol(), row.command.text(row.command.definition().first(FieldKind.TEXT)));
+            rename(row, row.command.text(row.command.definition().first(FieldKind.TEXT)));
         } else if (("DELIST".equals(action) || "FINAL".equals(action))
                 && RowRefusal.ofKind(action, instruments.get(row.symbol())) == null) {
             latest.put(row.symbol(), "");
         }
     }
 
-    private void rename(int instrument, String symbol) {
+    private void rename(FlowRow row, String symbol) {
+        int instrument = row.symbol();
         byte[] text = symbol.getBytes(StandardCharsets.US_ASCII);
         int holder = find(text, 0, text.length);
         boolean isFree = holder < 0 || !symbol.equals(latest.getOrDefault(holder, symbol));
@@ -46,8 +49,17 @@ final class RowSymbols {
                 && Instruments.isSymbol(symbol)
                 && !instruments.get(instrument).isAsset()) {
             int known = renamed.find(symbol);
-            holders.put(known < 0 ? renamed.add(text, 0, text.length) : known, instrument);
-            latest.put(instrument, symbol);
+            int name = known < 0 ? renamed.add(text, 0, text.length) : known;
+            String former =
+                    latest.getOrDefault(instrument, instruments.get(instrument).symbol());
+            Consumer<Boolean> outcome = isApplied -> {
+                holders.put(name, isApplied ? instrument : holder);
+                latest.put(instrument, isApplied ? symbol : former);
+            };
+            outcome.accept(true);
+            if (holder >= 0) {
+                row.takeover = outcome;
+            }
         }
     }
 }

@@ -25,8 +25,8 @@ import org.tallystick.flow.NameTable;
  *
  * <p>A flow sets the phase of every instrument first. About one row in a hundred is refused by the exchange: a price
  * off its tick, a quantity of nothing or off its lot, an id that is taken, an order that has ended or never was. All
- * other cancels, replaces and reduces mean an order that is live. {@link FlowProfile#ALL_TYPES} and {@link
- * FlowProfile#LIQUIDATION} have no such mistakes.
+ * other cancels, replaces and reduces mean an order that is live. {@link FlowProfile#ALL_TYPES} and the profiles
+ * with money have no such mistakes.
  */
 public final class FlowGenerator {
     /** 2026-01-05 08:00 UTC. */
@@ -49,6 +49,9 @@ public final class FlowGenerator {
     /** Makes all rows of {@link FlowProfile#LIQUIDATION}; else null. */
     private final CrashScript crash;
 
+    /** Makes all rows of {@link FlowProfile#ORDINARY_FALL}; else null. */
+    private final FallScript fall;
+
     private final SplitMix64 random;
     private final DaySchedule schedule;
     private final long clockNs;
@@ -57,10 +60,22 @@ public final class FlowGenerator {
     private long timeNs = OPEN_NS;
 
     public FlowGenerator(FlowProfile profile, long count, long seed) {
-        this(profile, profile.shapes, count, seed, new CrashOptions(CrashOptions.usualAccounts(count)));
+        this(
+                profile,
+                profile.shapes,
+                count,
+                seed,
+                new CrashOptions(CrashOptions.usualAccounts(count)),
+                FallOptions.DEFAULT);
     }
 
-    private FlowGenerator(FlowProfile profile, MarketShape[] shapes, long count, long seed, CrashOptions options) {
+    private FlowGenerator(
+            FlowProfile profile,
+            MarketShape[] shapes,
+            long count,
+            long seed,
+            CrashOptions options,
+            FallOptions ofFall) {
         if (count < profile.minCount()) {
             throw new IllegalArgumentException(
                     "profile " + profile.label() + " needs at least " + profile.minCount() + " rows, not " + count);
@@ -69,10 +84,14 @@ public final class FlowGenerator {
         this.random = new SplitMix64(seed);
         SimulatedTrader.IdSource ids = new SimulatedTrader.IdSource(random, profile == FlowProfile.RANDOM_IDS);
         this.crash = profile == FlowProfile.LIQUIDATION ? new CrashScript(count, options, OPEN_NS, random) : null;
+        this.fall = profile == FlowProfile.ORDINARY_FALL ? new FallScript(ofFall, OPEN_NS, random) : null;
         this.instruments = crash != null
                 ? crash.market.instruments
-                : new Instruments(
-                        Arrays.stream(shapes).map(MarketShape::instrument).toList());
+                : fall != null
+                        ? fall.rows.instruments
+                        : new Instruments(Arrays.stream(shapes)
+                                .map(MarketShape::instrument)
+                                .toList());
         this.traders = new SimulatedTrader[profile == FlowProfile.ALL_TYPES ? 0 : shapes.length];
         for (int i = 0; i < traders.length; i++) {
             traders[i] = new SimulatedTrader(shapes[i], i, count, random, ids);
@@ -95,7 +114,7 @@ public final class FlowGenerator {
         MarketShape[] shapes = IntStream.range(0, markets)
                 .mapToObj(i -> MarketShape.equity("MARKET" + i, restingInEach))
                 .toArray(MarketShape[]::new);
-        return new FlowGenerator(FlowProfile.EQUITY, shapes, Long.MAX_VALUE, seed, null);
+        return new FlowGenerator(FlowProfile.EQUITY, shapes, Long.MAX_VALUE, seed, null, null);
     }
 
     /** Makes a flow of {@link FlowProfile#LIQUIDATION} with so many margined accounts beside those of the market makers. */
@@ -105,7 +124,13 @@ public final class FlowGenerator {
 
     /** The same for a version of the rules, or with a budget. */
     public static FlowGenerator ofLiquidation(CrashOptions options, long count, long seed) {
-        return new FlowGenerator(FlowProfile.LIQUIDATION, FlowProfile.LIQUIDATION.shapes, count, seed, options);
+        return new FlowGenerator(FlowProfile.LIQUIDATION, FlowProfile.LIQUIDATION.shapes, count, seed, options, null);
+    }
+
+    /** Makes a whole flow of {@link FlowProfile#ORDINARY_FALL}. */
+    public static FlowGenerator ofFall(FallOptions options, long seed) {
+        FlowProfile profile = FlowProfile.ORDINARY_FALL;
+        return new FlowGenerator(profile, profile.shapes, Long.MAX_VALUE, seed, null, options);
     }
 
     public Instruments instruments() {
@@ -113,6 +138,9 @@ public final class FlowGenerator {
     }
 
     public NameTable accounts() {
+        if (fall != null) {
+            return fall.accounts;
+        }
         if (crash != null) {
             return crash.accounts;
         }
@@ -120,6 +148,9 @@ public final class FlowGenerator {
     }
 
     public FlowColumn[] columns() {
+        if (fall != null) {
+            return new FlowColumn[] {FlowColumn.ACCOUNT};
+        }
         if (crash != null) {
             return new FlowColumn[] {FlowColumn.ACCOUNT, FlowColumn.TIF, FlowColumn.STOP_PRICE, FlowColumn.FLAGS};
         }
@@ -137,6 +168,10 @@ public final class FlowGenerator {
             return false;
         }
         row.clear();
+        if (fall != null) {
+            row.number = ++number;
+            return fall.next(row);
+        }
         if (crash != null) {
             crash.next(row, number);
             row.number = ++number;
@@ -173,7 +208,8 @@ public final class FlowGenerator {
         Path beside = InstrumentsFile.beside(flow);
         InstrumentsFile.write(beside, instruments);
         FlowRow row = new FlowRow();
-        try (FlowWriter writer = FlowWriter.create(flow, instruments, accounts(), columns())) {
+        try (FlowWriter writer = FlowWriter.create(
+                flow, instruments, accounts(), fall == null ? List.of() : FallScript.COLUMNS, columns())) {
             while (next(row)) {
                 writer.write(row);
                 listener.accept(row);
@@ -191,12 +227,18 @@ public final class FlowGenerator {
     }
 
     public long liveOrders() {
+        if (fall != null) {
+            return FallScript.QUOTES;
+        }
         return replica() != null
                 ? replica().openOrders()
                 : Arrays.stream(traders).mapToLong(trader -> trader.book.live()).sum();
     }
 
     public long levels() {
+        if (fall != null) {
+            return FallScript.QUOTES;
+        }
         return replica() != null
                 ? replica().books().stream()
                         .flatMap(book -> Stream.of(book.bidsFromBest(), book.asksFromBest()))

@@ -37,7 +37,10 @@ public enum FlowProfile {
             shape(new InstrumentSpec("FIR", 3, 5, 2, 10), 8000, 200, 4, 32)),
 
     /** A crash in a perpetual with margined accounts: liquidations, deleveraging, and a recovery. */
-    LIQUIDATION("a crash in a perpetual: liquidations, deleveraging, and a recovery");
+    LIQUIDATION("a crash in a perpetual: liquidations, deleveraging, and a recovery"),
+
+    /** A perpetual falls for 20 minutes beside a book that refills. The flow ends then, whatever the count of rows. */
+    ORDINARY_FALL("a perpetual with 2,000 leveraged accounts falls for 20 minutes");
 
     final MarketShape[] shapes;
     private final String description;
@@ -71,7 +74,7 @@ public enum FlowProfile {
 
     /** Whether it has only orders for a book in continuous trading, without money. */
     public boolean isPlainBook() {
-        return !isWholeDay() && this != LIQUIDATION;
+        return !isWholeDay() && this != LIQUIDATION && this != ORDINARY_FALL;
     }
 
     public long minCount() {

@@ -35,7 +35,7 @@ public final class BacktestAccount {
     /**
      * What an account has made in one currency.
      *
-     * @param profit after fees and liquidations. An open position is valued at its mark price, or else at the last price
+     * @param profit after fees, funding, liquidations and debts. An open position is valued at its mark price, or else at the last price
      * @param fees less rebates, with those per contract
      */
     public record Earnings(BigDecimal profit, BigDecimal fees) {}
@@ -165,7 +165,7 @@ public final class BacktestAccount {
         BigDecimal fees = BigDecimal.ZERO;
         for (PaperStatement.Funds funds : statement.funds()) {
             if (funds.balance().asset().symbol().equals(currency)) {
-                profit = profit.add(funds.change());
+                profit = profit.add(funds.change()).subtract(funds.balance().debt());
                 fees = fees.add(funds.fees());
             }
         }

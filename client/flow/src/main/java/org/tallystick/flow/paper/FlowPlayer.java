@@ -29,6 +29,7 @@ import org.tallystick.flow.FlowAction;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.FlowRules;
 import org.tallystick.flow.InstrumentSpec;
+import org.tallystick.flow.SettlementColumns;
 import org.tallystick.flow.run.DefiningSender;
 import org.tallystick.flow.run.FlowGenesis;
 import org.tallystick.flow.run.FlowProtection;
@@ -149,6 +150,9 @@ public final class FlowPlayer implements AutoCloseable {
             if (spec.hasPriceAge()) {
                 require("price age of " + spec.symbol(), ask(() -> sender.definePriceAge(spec, id)));
             }
+            book(
+                    "settlement terms of " + spec.symbol(),
+                    SettlementColumns.commands(flow.instruments.settlementTerms(i), id));
             if (flow.clearing != null && flow.rulesVersion >= FlowRules.SOLVENT) {
                 book("budget of " + spec.symbol(), flow.clearing.budget(i));
             }
@@ -275,6 +279,8 @@ public final class FlowPlayer implements AutoCloseable {
                 if (ask(() -> sender.sendTimed(next)) == RejectReason.NONE) {
                     sender.onClosed(next);
                 }
+            } else if (next.takesOverSymbol()) {
+                next.onTakeover(ask(() -> sender.sendTimed(next)) == RejectReason.NONE);
             } else if (flow.clearing != null && "AMEND".equals(next.actionWord())) {
                 if (ask(() -> sender.sendTimed(next)) == RejectReason.NONE) {
                     flow.clearing.onAmended(next);

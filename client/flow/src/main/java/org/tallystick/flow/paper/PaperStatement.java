@@ -26,8 +26,14 @@ public record PaperStatement(
      * @param balance with hold, margin and available
      * @param deposited what came in, less what was taken out
      * @param fees what was paid, less rebates
+     * @param funding what was received, less what was paid. Before version 5 of the rules, it includes any trading profit that a funding settled
      */
-    public record Funds(Balance balance, BigDecimal deposited, BigDecimal fees) {
+    public record Funds(Balance balance, BigDecimal deposited, BigDecimal fees, BigDecimal funding) {
+        /** Without funding. */
+        public Funds(Balance balance, BigDecimal deposited, BigDecimal fees) {
+            this(balance, deposited, fees, BigDecimal.ZERO.setScale(fees.scale()));
+        }
+
         /** What the balance has gained, after fees and liquidations. It lacks what the next mark price will settle. */
         public BigDecimal change() {
             return balance.balance().subtract(deposited);
@@ -39,7 +45,7 @@ public record PaperStatement(
      *
      * @param quantity negative for a short
      * @param price the mark
-     * @param forfeited what went to the insurance fund: the charge, or under version 3 of the rules the collateral
+     * @param forfeited what went to the insurance fund: the charge less its refund, or under version 3 of the rules the collateral
      */
     public record CloseOut(
             long timeNs, String symbol, BigDecimal quantity, BigDecimal price, BigDecimal forfeited, String asset) {}

@@ -17,26 +17,33 @@ import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.events.ClosedOutDecoder;
 import org.tallystick.codecs.events.DeleveragedDecoder;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.flow.paper.PaperStatement.CloseOut;
 import org.tallystick.flow.paper.PaperStatement.Deleveraging;
 import org.tallystick.flow.paper.PaperStatement.Funds;
 import org.tallystick.flow.run.FlowGenesis;
 
-/** Adds up the deposits, fees and liquidations of paper accounts, which a feed does not keep. */
+/** Adds up the deposits, fees, funding and liquidations of paper accounts, which a feed does not keep. */
 public final class PaperStatements implements EventHandler {
     private final MarketFeed feed;
     private final ObjIntConsumer<CloseOut> listener;
     private final Map<Integer, Sums> byAccount = new TreeMap<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TransferBookedDecoder transfer = new TransferBookedDecoder();
+
+    /** Calls of the listeners. They wait for the end of the transaction, since a refund follows its liquidation. */
+    private final List<Runnable> notices = new ArrayList<>();
+
     private ObjIntConsumer<Deleveraging> deleveragingListener = (deleveraging, accountId) -> {};
 
     private static final class Sums {
         final Map<Asset, BigDecimal> deposited = new TreeMap<>(Comparator.comparing(Asset::symbol));
         final Map<Asset, BigDecimal> fees = new HashMap<>();
+        final Map<Asset, BigDecimal> funding = new HashMap<>();
         final List<CloseOut> closeOuts = new ArrayList<>();
         final List<Deleveraging> deleveragings = new ArrayList<>();
     }
@@ -80,7 +87,8 @@ public final class PaperStatements implements EventHandler {
         sums.deposited.forEach((asset, deposited) -> funds.add(new Funds(
                 feed.ledger().balance(accountId, asset.id()),
                 deposited,
-                sums.fees.getOrDefault(asset, asset.amount(0)))));
+                sums.fees.getOrDefault(asset, asset.amount(0)),
+                sums.funding.getOrDefault(asset, asset.amount(0)))));
         return new PaperStatement(
                 funds,
                 feed.ledger().positions(accountId),
@@ -105,12 +113,32 @@ public final class PaperStatements implements EventHandler {
         }
     }
 
+    @Override
+    public void onCommit(FrameHeaderDecoder frame) {
+        if (!notices.isEmpty()) {
+            notices.forEach(Runnable::run);
+            notices.clear();
+        }
+    }
+
     private void add(int accountId, long units, LedgerAccount other) {
         if (isPaper(accountId)) {
             Asset asset = feed.ledger().asset(transfer.assetId());
             Sums sums = byAccount.computeIfAbsent(accountId, id -> new Sums());
             sums.deposited.merge(asset, asset.amount(other == LedgerAccount.OUTSIDE ? units : 0), BigDecimal::add);
             sums.fees.merge(asset, asset.amount(other == LedgerAccount.FEES ? -units : 0), BigDecimal::add);
+            if (transfer.transferKind() == TransferKind.FUNDING) {
+                sums.funding.merge(asset, asset.amount(units), BigDecimal::add);
+            } else if (transfer.transferKind() == TransferKind.REFUND) {
+                CloseOut last = sums.closeOuts.remove(sums.closeOuts.size() - 1);
+                sums.closeOuts.add(new CloseOut(
+                        last.timeNs(),
+                        last.symbol(),
+                        last.quantity(),
+                        last.price(),
+                        last.forfeited().subtract(asset.amount(units)),
+                        last.asset()));
+            }
         }
     }
 
@@ -131,7 +159,8 @@ public final class PaperStatements implements EventHandler {
                 .computeIfAbsent(event.accountId(), id -> new Sums())
                 .deleveragings
                 .add(deleveraging);
-        deleveragingListener.accept(deleveraging, event.accountId());
+        int accountId = event.accountId();
+        notices.add(() -> deleveragingListener.accept(deleveraging, accountId));
     }
 
     private void onClosedOut(ClosedOutDecoder event) {
@@ -153,7 +182,10 @@ public final class PaperStatements implements EventHandler {
                 BigDecimal.valueOf(event.price(), units.priceDecimals()),
                 instrument.quote().amount(hasCharge ? new ExactNumber().set(event.charge()) : backing.atLeastZero()),
                 instrument.quote().symbol());
-        byAccount.computeIfAbsent(event.accountId(), id -> new Sums()).closeOuts.add(closeOut);
-        listener.accept(closeOut, event.accountId());
+        int accountId = event.accountId();
+        List<CloseOut> closeOuts = byAccount.computeIfAbsent(accountId, id -> new Sums()).closeOuts;
+        int index = closeOuts.size();
+        closeOuts.add(closeOut);
+        notices.add(() -> listener.accept(closeOuts.get(index), accountId));
     }
 }

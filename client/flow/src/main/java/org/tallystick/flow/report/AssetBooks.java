@@ -29,7 +29,7 @@ final class AssetBooks {
 
     /** What derivatives have cost one account. */
     static final class Payments {
-        /** Losses less gains of settlement cycles, funding included. */
+        /** Losses less gains of settlement cycles, with funding and repaid debts. */
         final ExactNumber lost = new ExactNumber();
 
         final ExactNumber forfeited = new ExactNumber();
@@ -69,7 +69,10 @@ final class AssetBooks {
             wentOut.add(amount);
         } else if (transfer.transferKind() == TransferKind.CLOSE_OUT) {
             paymentsOf(transfer.fromAccountId()).forfeited.add(amount);
-        } else if (from == LedgerAccount.CASH && to == LedgerAccount.SETTLEMENT) {
+        } else if (transfer.transferKind() == TransferKind.REFUND) {
+            paymentsOf(transfer.toAccountId()).forfeited.add(-amount);
+        } else if (from == LedgerAccount.CASH && to == LedgerAccount.SETTLEMENT
+                || transfer.transferKind() == TransferKind.DEBT) {
             paymentsOf(transfer.fromAccountId()).lost.add(amount);
         } else if (from == LedgerAccount.SETTLEMENT && to == LedgerAccount.CASH) {
             paymentsOf(transfer.toAccountId()).lost.add(-amount);

@@ -159,8 +159,14 @@ final class ClearingPage {
                 row.apply("+ winners gave up (haircuts)", history.haircuts.sum),
                 row.apply("− left over, to the insurance fund", history.surplus),
                 row.apply("= winners were due", history.due),
-                row.apply("collateral that liquidated accounts forfeited to the insurance fund", history.forfeited.sum),
+                row.apply(
+                        "collateral that liquidated accounts forfeited to the insurance fund, after refunds",
+                        history.forfeited.sum),
                 row.apply("losses that losers could not pay", history.unpaid))));
+        if (history.repaid.signum() > 0) {
+            paragraph("Losers later repaid " + exact(history.repaid.toBigInteger(), decimals)
+                    + " to the insurance fund.");
+        }
     }
 
     private void accounts(AssetBooks books) {

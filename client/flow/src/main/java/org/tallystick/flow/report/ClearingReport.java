@@ -1,6 +1,7 @@
 package org.tallystick.flow.report;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.events.ClearingSetDecoder;
 import org.tallystick.codecs.events.ClosedOutDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
@@ -25,6 +27,7 @@ import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.PositionChangedDecoder;
 import org.tallystick.codecs.events.RunSettledDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
+import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.ClearingKind;
 
@@ -81,7 +84,7 @@ public final class ClearingReport implements EventHandler {
                         .get(closedOut
                                 .wrapAndApplyHeader(buffer, offset, header)
                                 .instrumentId())
-                        .onClosedOut(closedOut.accountId());
+                        .onClosedOut(closedOut);
             case RunSettledDecoder.TEMPLATE_ID ->
                 derivatives
                         .get(settled.wrapAndApplyHeader(buffer, offset, header).instrumentId())
@@ -150,11 +153,17 @@ public final class ClearingReport implements EventHandler {
 
     private void onTerms(ClearingSetDecoder terms) {
         if (terms.clearing().clearingKind() != ClearingKind.SPOT) {
+            Name instrument = names.instrument(terms.instrumentId());
+            int decimals = names.instrument(terms.clearing().quoteAssetId()).qtyDecimals();
+            BigDecimal unitValue = ClearingTerms.read(terms.clearing(), terms.limit())
+                    .multiplier()
+                    .movePointRight(decimals - instrument.priceDecimals() - instrument.qtyDecimals());
             derivatives.put(
                     terms.instrumentId(),
                     new DerivativeHistory(
                             terms.instrumentId(),
                             lotSize,
+                            unitValue,
                             books(terms.clearing().quoteAssetId())));
         }
     }

@@ -2,12 +2,14 @@ package org.tallystick.flow.report;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.events.ClosedOutDecoder;
 import org.tallystick.codecs.events.HaircutAppliedDecoder;
 import org.tallystick.codecs.events.PositionChangedDecoder;
 import org.tallystick.codecs.events.RunSettledDecoder;
@@ -28,7 +30,9 @@ final class DerivativeHistory {
     final Series house = new Series();
     final Series closeOutsOfRun = new Series();
 
+    /** Charges less refunds. */
     final Total forfeited = new Total();
+
     final Total fromPool = new Total();
     final Total fromCommonPool = new Total();
     final Total haircuts = new Total();
@@ -39,6 +43,7 @@ final class DerivativeHistory {
     final ExactNumber due = new ExactNumber();
     final ExactNumber collected = new ExactNumber();
     final ExactNumber surplus = new ExactNumber();
+    final ExactNumber repaid = new ExactNumber();
     final ExactNumber unpaid = new ExactNumber();
     final ExactNumber housePosition = new ExactNumber();
 
@@ -54,11 +59,29 @@ final class DerivativeHistory {
     /** The positions other than 0, by account. */
     private final Map<Integer, BigInteger> positions = new Int2ObjectHashMap<>();
 
+    /** What positions had when they were liquidated. */
+    private final Total collateral = new Total();
+
+    /** What a unit of quantity gains in a unit of price, in the asset's smallest units. */
+    private final BigDecimal unitValue;
+
     private final ExactNumber number = new ExactNumber();
-    private final List<Total> totals =
-            List.of(forfeited, fromPool, fromCommonPool, haircuts, spent, liquidatedLots, tradedLots, deleveragedLots);
+    private final List<Total> totals = List.of(
+            forfeited,
+            fromPool,
+            fromCommonPool,
+            haircuts,
+            spent,
+            liquidatedLots,
+            tradedLots,
+            deleveragedLots,
+            collateral);
 
     private long closeOutsBefore;
+    private BigInteger fundResultBeforeFlow = BigInteger.ZERO;
+
+    /** The liquidation account's unsettled amount, as quantity times price. */
+    private BigInteger unsettled = BigInteger.ZERO;
 
     /** A sum, and how it grew. */
     static final class Total {
@@ -71,7 +94,8 @@ final class DerivativeHistory {
         }
     }
 
-    DerivativeHistory(int instrumentId, long lotSize, AssetBooks books) {
+    DerivativeHistory(int instrumentId, long lotSize, BigDecimal unitValue, AssetBooks books) {
+        this.unitValue = unitValue;
         this.lotSize = lotSize;
         this.instrumentId = instrumentId;
         this.books = books;
@@ -96,6 +120,10 @@ final class DerivativeHistory {
         }
         if (transfer.transferKind() == TransferKind.CLOSE_OUT) {
             forfeited.sum.add(transfer.amount());
+        } else if (transfer.transferKind() == TransferKind.REFUND) {
+            forfeited.sum.add(-transfer.amount());
+        } else if (transfer.transferKind() == TransferKind.DEBT) {
+            repaid.add(transfer.amount());
         } else if (transfer.transferKind() == TransferKind.SURPLUS) {
             surplus.add(transfer.amount());
         }
@@ -106,6 +134,7 @@ final class DerivativeHistory {
         unpaid.add(number.read(run.buffer(), run.offset() + RunSettledDecoder.lossesEncodingOffset()))
                 .add(-run.collected());
         collected.add(run.collected());
+        unsettled = BigInteger.ZERO;
         fromPool.sum.add(run.fromPool());
         fromCommonPool.sum.add(run.fromCommonPool());
     }
@@ -117,9 +146,12 @@ final class DerivativeHistory {
         books.paymentsOf(haircut.accountId()).haircuts.add(number);
     }
 
-    void onClosedOut(int accountId) {
+    void onClosedOut(ClosedOutDecoder event) {
         closeOuts++;
-        books.paymentsOf(accountId).closeOuts++;
+        books.paymentsOf(event.accountId()).closeOuts++;
+        number.read(event.buffer(), event.offset() + ClosedOutDecoder.backingEncodingOffset());
+        // Beside other positions, the charge can exceed the collateral.
+        collateral.sum.add(Math.max(number.atLeastZero().saturated(), event.charge()));
     }
 
     void onPosition(PositionChangedDecoder change, long timeNs) {
@@ -145,11 +177,34 @@ final class DerivativeHistory {
         };
         if (lots != null) {
             number.read(ofHouse.buffer(), ofHouse.offset() + PositionChangedDecoder.changeEncodingOffset());
+            unsettled = unsettled.add(number.toBigInteger().multiply(BigInteger.valueOf(lastMark - ofHouse.price())));
             lots.sum.add(number.abs().divide(lotSize));
         }
     }
 
+    /** What the derivative has brought the insurance funds, or will with its next cycle. */
+    private BigInteger fundResult() {
+        return new ExactNumber()
+                .set(forfeited.sum)
+                .add(surplus)
+                .add(repaid)
+                .toBigInteger()
+                .subtract(fromPool.sum.toBigInteger())
+                .subtract(fromCommonPool.sum.toBigInteger())
+                .add(new BigDecimal(unsettled).multiply(unitValue).toBigInteger());
+    }
+
+    private static String percent(BigInteger part, BigInteger whole) {
+        return whole.signum() == 0
+                ? null
+                : new BigDecimal(part)
+                        .movePointRight(2)
+                        .divide(new BigDecimal(whole), 1, RoundingMode.HALF_UP)
+                        .toPlainString();
+    }
+
     void beginFlow() {
+        fundResultBeforeFlow = fundResult();
         for (Total total : totals) {
             total.beforeFlow = total.sum.toBigInteger();
         }
@@ -167,7 +222,10 @@ final class DerivativeHistory {
                 deleveragedLots.ofFlow().toString(),
                 new BigDecimal(haircuts.ofFlow(), asset.qtyDecimals()).toPlainString(),
                 new BigDecimal(spent.ofFlow(), asset.qtyDecimals()).toPlainString(),
-                asset.text());
+                asset.text(),
+                percent(deleveragedLots.ofFlow(), liquidatedLots.ofFlow()),
+                percent(collateral.ofFlow().subtract(forfeited.ofFlow()), collateral.ofFlow()),
+                new BigDecimal(fundResult().subtract(fundResultBeforeFlow), asset.qtyDecimals()).toPlainString());
     }
 
     /** The transaction of a settlement cycle has ended. */

@@ -10,7 +10,11 @@ package org.tallystick.flow.report;
  * @param deleveragedLots that were closed against opposite positions
  * @param haircuts what winners went without
  * @param budgetSpent what the liquidation account lost beyond the charges
- * @param asset of the two amounts
+ * @param asset of the amounts
+ * @param deleveragedPercent of the liquidated lots; null if there were none
+ * @param marginKeptPercent what charges less refunds left of the collateral that positions had when they were
+ *                          liquidated; null if they had none
+ * @param fundResult what the insurance funds gained, with the liquidation account's unsettled amount
  */
 public record Liquidations(
         String liquidatedLots,
@@ -18,4 +22,18 @@ public record Liquidations(
         String deleveragedLots,
         String haircuts,
         String budgetSpent,
-        String asset) {}
+        String asset,
+        String deleveragedPercent,
+        String marginKeptPercent,
+        String fundResult) {
+    /** The sums alone. */
+    public Liquidations(
+            String liquidatedLots,
+            String tradedLots,
+            String deleveragedLots,
+            String haircuts,
+            String budgetSpent,
+            String asset) {
+        this(liquidatedLots, tradedLots, deleveragedLots, haircuts, budgetSpent, asset, null, null, null);
+    }
+}

@@ -23,6 +23,7 @@ import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
 import org.tallystick.flow.RowDetail;
 import org.tallystick.flow.RowRefusal;
+import org.tallystick.flow.SettlementColumns;
 import org.tallystick.flow.TermsColumns;
 
 /**
@@ -46,6 +47,9 @@ record AskedRow(
         MarginTerms terms,
         String change) {
     private static final String DEFINITION = "definition of ";
+    private static final String HELD = ". If it is right, send CONFIRM_PRICE";
+    private static final String LOCKED =
+            "the account's collateral is locked while the price of one of its positions is in doubt";
     private static final Set<FlowAction> TOLD_BY_EVENTS = EnumSet.of(
             FlowAction.NEW,
             FlowAction.CANCEL,
@@ -83,7 +87,7 @@ record AskedRow(
                     stated.terms(),
                     null);
         }
-        if (CommandColumns.isChange(row.actionWord())) {
+        if (CommandColumns.isChange(row.actionWord()) || SettlementColumns.ACTIONS.contains(row.actionWord())) {
             return new AskedRow(
                     row.number, row.actionWord(), symbol, null, 0, 0, null, null, fieldsOf(row, instruments, accounts));
         }
@@ -130,6 +134,19 @@ record AskedRow(
         if (event.reason() == RejectReason.PRICE_OFF_TICK || event.reason() == RejectReason.PRICE_NOT_POSITIVE) {
             return subject() + change + ": The final price must be a positive multiple of the tick.";
         }
+        if ("DELIST".equals(action) && event.reason() == RejectReason.PRICE_JUMP) {
+            return subject() + change + ": the price"
+                    + beyond(DecimalText.toString(event.badFieldBound(), symbol.priceDecimals())) + HELD
+                    + ", then DELIST without a price";
+        }
+        if (SettlementColumns.ACTIONS.contains(action) && event.reason() == RejectReason.UNSUPPORTED) {
+            return subject() + ": " + RowRefusal.ofKind(action, symbol).detail();
+        }
+        if (SettlementColumns.ACTIONS.contains(action) && event.badFieldBound() != FlowRow.ABSENT) {
+            return subject() + change + ": "
+                    + CommandColumns.find(action).parameter(event.badField()).flow()
+                    + " is out of range; the nearest that would pass is " + event.badFieldBound();
+        }
         Map<String, String> facts = new HashMap<>(Map.of("field", event.badField()));
         if ("CAPACITY".equals(action) && event.badFieldBound() != FlowRow.ABSENT) {
             facts.put("event.badFieldBound", Long.toString(event.badFieldBound()));
@@ -139,6 +156,10 @@ record AskedRow(
                                 CommandColumns.find(action).message().name(),
                                 event.reason().name())
                         .text(facts::get);
+    }
+
+    private static String beyond(String bound) {
+        return " is beyond " + bound + ", the furthest that would pass";
     }
 
     /** Of a definition, whose rejection may not even state its number; {@code kind} is instrument or account. */
@@ -199,6 +220,12 @@ record AskedRow(
         if (terms != null) {
             return textOfTerms(event);
         }
+        if (event.reason() == RejectReason.LOSS_UNPAID) {
+            return subject() + ": one of the trade's accounts has since left a loss unpaid";
+        }
+        if (event.reason() == RejectReason.STALE_PRICE && event.badFieldBound() <= 0) {
+            return subject() + ": " + LOCKED;
+        }
         if (column == null) {
             return subject();
         }
@@ -211,13 +238,24 @@ record AskedRow(
             return field
                     + switch (event.reason()) {
                         case PRICE_OFF_TICK -> " is off the tick " + bound;
-                        case PRICE_JUMP -> " is beyond " + bound + ", the furthest that would pass";
+                        case PRICE_JUMP -> beyond(bound) + remedyForJump();
+                        case STALE_PRICE ->
+                            " is above " + bound
+                                    + ", the most that would pass while a future is quoted far from its mark price";
                         default -> " is above " + bound + ", the most that would pass";
                     };
         }
         boolean isOfSign =
                 event.reason() == RejectReason.BAD_VALUE || event.reason() == RejectReason.PRICE_NOT_POSITIVE;
         return isOfSign && number <= 0 ? field + " is not positive" : field;
+    }
+
+    private String remedyForJump() {
+        return switch (action) {
+            case "FINAL" -> HELD;
+            case "FUNDING" -> ". A rate is a fraction: 0.01 is 1%";
+            default -> "";
+        };
     }
 
     private String textOfTerms(CommandRejectedDecoder event) {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -15,6 +16,7 @@ import org.tallystick.client.market.MarketReplica;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
 import org.tallystick.codecs.events.AssetDefinedDecoder;
 import org.tallystick.codecs.events.ClearingSetDecoder;
@@ -29,6 +31,7 @@ import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.ParticipantClosedDecoder;
 import org.tallystick.codecs.events.ParticipantDefinedDecoder;
 import org.tallystick.codecs.events.RulesUpgradedDecoder;
+import org.tallystick.codecs.events.SettlementTermsSetDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.MarkKind;
@@ -37,6 +40,7 @@ import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.FlowRules;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
+import org.tallystick.flow.SettlementColumns;
 
 /**
  * What earlier flows have left in an exchange, read from its events. A later flow takes the instruments as they are,
@@ -57,6 +61,7 @@ final class EarlierFlows implements EventHandler {
     private final Map<Integer, InstrumentSpec> specById = new HashMap<>();
     private final Map<String, Integer> idBySymbol = new HashMap<>();
     private final Map<String, Integer> participants = new HashMap<>();
+    private final Map<Integer, SettlementTerms> settlementTerms = new HashMap<>();
     private final BitSet expired = new BitSet();
     private ClockMode clockMode;
     private String operator;
@@ -130,6 +135,11 @@ final class EarlierFlows implements EventHandler {
                 participants.remove(new ParticipantClosedDecoder()
                         .wrapAndApplyHeader(buffer, offset, header)
                         .name());
+            case SettlementTermsSetDecoder.TEMPLATE_ID -> {
+                SettlementTermsSetDecoder event =
+                        new SettlementTermsSetDecoder().wrapAndApplyHeader(buffer, offset, header);
+                settlementTerms.put(event.instrumentId(), SettlementTerms.read(event));
+            }
             case MarkSetDecoder.TEMPLATE_ID -> {
                 MarkSetDecoder mark = new MarkSetDecoder().wrapAndApplyHeader(buffer, offset, header);
                 expired.set(mark.instrumentId(), mark.markKind() == MarkKind.FINAL);
@@ -216,10 +226,17 @@ final class EarlierFlows implements EventHandler {
         IntFunction<InstrumentSpec> assets = id -> instruments.get(id - 1);
         Map<String, String> expected = terms(there, specById::get);
         Map<String, String> stated = terms(own, assets);
+        String lead = "an earlier flow has defined " + own.symbol() + " otherwise; this one has ";
+        String ofSettlement = differences(
+                SettlementColumns.fields(instruments.settlementTerms(index)),
+                SettlementColumns.fields(
+                        settlementTerms.getOrDefault(idBySymbol.get(own.symbol()), SettlementTerms.NONE)));
+        if (!ofSettlement.isEmpty()) {
+            throw AdoptedSizes.conflict(lead + ofSettlement);
+        }
         if (stated.equals(expected)) {
             return;
         }
-        String lead = "an earlier flow has defined " + own.symbol() + " otherwise; this one has ";
         if (!terms(AdoptedSizes.resized(own, there), assets).equals(expected)) {
             throw AdoptedSizes.conflict(lead + differences(stated, expected));
         }
@@ -242,10 +259,11 @@ final class EarlierFlows implements EventHandler {
     }
 
     /** Names the columns of an instruments file that differ, with both values; empty if none does. */
-    private static String differences(Map<String, String> own, Map<String, String> expected) {
+    private static String differences(Map<String, ?> own, Map<String, ?> expected) {
         return own.entrySet().stream()
                 .filter(term -> !term.getValue().equals(expected.get(term.getKey())))
-                .map(term -> term.getKey() + " " + term.getValue() + " instead of " + expected.get(term.getKey()))
+                .map(term -> term.getKey() + " " + term.getValue() + " instead of "
+                        + Objects.toString(expected.get(term.getKey()), "none"))
                 .collect(Collectors.joining(", "));
     }
 

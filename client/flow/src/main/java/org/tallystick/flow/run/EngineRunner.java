@@ -58,7 +58,7 @@ public final class EngineRunner {
                     implied,
                     run.rulesOfNewExchange(),
                     LongSupplier::getAsLong,
-                    session::closes);
+                    session::applies);
             RowBatches.Batch batch = batches.next();
             session.open(FlowGenesis.parameters(batch.startNs()).rulesVersion(run.rulesOfNewExchange()));
             session.transactTimeNs(batch.startNs());

@@ -113,11 +113,16 @@ public class EngineSession extends ExchangeCommands implements EgressSink {
         return entries;
     }
 
-    /** Sends a closure, and returns whether it was applied. */
-    final boolean closes(LongSupplier closure) {
-        long before = engine.venue().ownerRevision();
-        closure.getAsLong();
-        return engine.venue().ownerRevision() != before;
+    /** Sends a closure or a rename, and returns whether it was applied. */
+    final boolean applies(LongSupplier change) {
+        long before = revision();
+        change.getAsLong();
+        return revision() != before;
+    }
+
+    private long revision() {
+        return engine.venue().ownerRevision()
+                + engine.venue().exchange().instruments().ids().revision();
     }
 
     private void submit(int length) {

@@ -10,6 +10,7 @@ import org.tallystick.engine.session.Participant;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.Instruments;
 import org.tallystick.flow.NameTable;
+import org.tallystick.flow.SettlementColumns;
 
 /** An engine that takes a flow row by row in the caller's thread, and the market as its events tell it. */
 public final class FlowMarket {
@@ -49,6 +50,7 @@ public final class FlowMarket {
             if (instruments.get(i).hasPriceAge()) {
                 sender.definePriceAge(instruments.get(i), i + 1);
             }
+            SettlementColumns.commands(instruments.settlementTerms(i), i + 1).forEach(session::command);
         }
     }
 
@@ -61,9 +63,11 @@ public final class FlowMarket {
         sender.defineAccounts(accounts.count());
         sender.defineFor(row);
         if (DefiningSender.isClosure(row)) {
-            if (session.closes(() -> sender.trySend(row))) {
+            if (session.applies(() -> sender.trySend(row))) {
                 sender.onClosed(row);
             }
+        } else if (row.takesOverSymbol()) {
+            row.onTakeover(session.applies(() -> sender.trySend(row)));
         } else if (RowSender.isSent(row)) {
             sender.trySend(row);
         } else if (instruments.hasAssets() && row.endsMessage()) {

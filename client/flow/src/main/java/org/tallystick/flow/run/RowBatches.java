@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Semaphore;
 import org.tallystick.flow.FlowReader;
 import org.tallystick.flow.FlowRow;
 
@@ -19,6 +20,10 @@ final class RowBatches implements AutoCloseable {
         final List<String> newAccounts = new ArrayList<>();
         int count;
         long bytesRead;
+        private boolean isLast;
+
+        /** Whether the rows after it can be read only once the exchange has answered its last. */
+        private boolean awaitsOutcome;
 
         Batch() {
             for (int i = 0; i < ROWS; i++) {
@@ -36,6 +41,7 @@ final class RowBatches implements AutoCloseable {
     private final boolean skipsUnreadable;
     private final BlockingQueue<Batch> free = new ArrayBlockingQueue<>(BATCHES);
     private final BlockingQueue<Batch> filled = new ArrayBlockingQueue<>(BATCHES + 1);
+    private final Semaphore outcomes = new Semaphore(0);
     private final Thread thread;
     private volatile IOException failure;
     private int accounts;
@@ -63,7 +69,11 @@ final class RowBatches implements AutoCloseable {
             while (more) {
                 Batch batch = free.take();
                 more = fill(batch);
+                batch.isLast = !more;
                 filled.put(batch);
+                if (batch.awaitsOutcome) {
+                    outcomes.acquire();
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -73,14 +83,16 @@ final class RowBatches implements AutoCloseable {
     /** Fills a batch; rows in front of a fault are still given out. */
     private boolean fill(Batch batch) {
         batch.count = 0;
+        batch.awaitsOutcome = false;
         batch.newAccounts.clear();
         boolean more = true;
         try {
-            while (more && batch.count < ROWS) {
+            while (more && batch.count < ROWS && !batch.awaitsOutcome) {
                 FlowRow row = batch.rows[batch.count];
                 more = skipsUnreadable ? reader.readOn(row, fault -> {}) : reader.read(row);
                 if (more) {
                     batch.count++;
+                    batch.awaitsOutcome = row.takesOverSymbol();
                 }
             }
         } catch (IOException e) {
@@ -97,16 +109,18 @@ final class RowBatches implements AutoCloseable {
         return more;
     }
 
-    /** The next rows; the ones before are given back. The last batch is not full. */
+    /** The next rows; the ones before are given back. */
     Batch next() throws IOException {
         try {
             if (current != null) {
-                boolean last = current.count < ROWS;
-                if (last && failure != null) {
+                if (current.isLast && failure != null) {
                     throw failure;
                 }
-                if (last) {
+                if (current.isLast) {
                     return null;
+                }
+                if (current.awaitsOutcome) {
+                    outcomes.release();
                 }
                 free.put(current);
             }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.order.Listing;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.flow.FlowAction;
@@ -15,6 +16,7 @@ import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.FlowRules;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
+import org.tallystick.flow.SettlementColumns;
 
 /** Sends what a flow says through one session, counts its rows, and notes which row each message is made from. */
 final class RowFeed extends DefiningSender<IOException> {
@@ -24,17 +26,17 @@ final class RowFeed extends DefiningSender<IOException> {
         long send(LongSupplier message) throws IOException;
     }
 
-    /** Sends a closure, and waits to learn whether it was applied. */
+    /** Sends a closure or a rename, and waits to learn whether it was applied. */
     @FunctionalInterface
-    interface Closer {
-        boolean closes(LongSupplier closure) throws IOException;
+    interface Confirmer {
+        boolean applies(LongSupplier change) throws IOException;
     }
 
     private final RowLedger ledger;
     private final ImpliedRows implied;
     private final int rulesVersion;
     private final Outlet outlet;
-    private final Closer closer;
+    private final Confirmer confirmer;
     private final long[] rowsByAction = new long[FlowAction.values().length];
     private final Map<RejectReason, Long> refused = new EnumMap<>(RejectReason.class);
     private final List<String> accounts = new ArrayList<>();
@@ -53,7 +55,7 @@ final class RowFeed extends DefiningSender<IOException> {
             ImpliedRows implied,
             int rulesVersion,
             Outlet outlet,
-            Closer closer) {
+            Confirmer confirmer) {
         super(session, numbers);
         this.ledger = ledger;
         this.implied = implied;
@@ -63,7 +65,7 @@ final class RowFeed extends DefiningSender<IOException> {
             implied.keepReserve();
         }
         this.outlet = outlet;
-        this.closer = closer;
+        this.confirmer = confirmer;
     }
 
     void define(Instruments instruments) throws IOException {
@@ -76,6 +78,9 @@ final class RowFeed extends DefiningSender<IOException> {
                 sendDefinition("instrument", spec.symbol(), () -> define(spec, id));
                 if (spec.hasPriceAge()) {
                     sendDefinition("the price age of", spec.symbol(), () -> definePriceAge(spec, id));
+                }
+                for (OperatorCommand terms : SettlementColumns.commands(instruments.settlementTerms(i), id)) {
+                    sendDefinition("the settlement terms of", spec.symbol(), () -> session.command(terms));
                 }
             }
         }
@@ -172,9 +177,11 @@ final class RowFeed extends DefiningSender<IOException> {
             ledger.sentTogether(session.nextClientSeq(), row.position());
         }
         if (isClosure(row)) {
-            if (closer.closes(() -> trySend(row))) {
+            if (confirmer.applies(() -> trySend(row))) {
                 onClosed(row);
             }
+        } else if (row.takesOverSymbol()) {
+            row.onTakeover(confirmer.applies(() -> trySend(row)));
         } else if (trySend(row) < 0) {
             outlet.send(() -> trySend(row));
         }

@@ -94,7 +94,7 @@ public final class SessionRunner {
                         implied,
                         entry.rulesVersion(),
                         entry.client()::send,
-                        this::closes);
+                        this::applies);
                 feed.isTimed = clock == ClockMode.FLOW;
                 feed.define(instruments);
                 firstRowNs = System.nanoTime();
@@ -146,10 +146,10 @@ public final class SessionRunner {
     }
 
     /** The reports of earlier rows could push its answer out of the ring, so they are awaited first. */
-    private boolean closes(LongSupplier closure) throws IOException {
+    private boolean applies(LongSupplier change) throws IOException {
         entry.client().connection().endBundle();
         entry.client().awaitAnswers();
-        return entry.client().request(closure).status() == RequestOutcome.Status.APPLIED;
+        return entry.client().request(change).status() == RequestOutcome.Status.APPLIED;
     }
 
     private boolean hasRate() {
