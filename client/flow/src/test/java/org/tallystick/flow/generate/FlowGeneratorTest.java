@@ -129,7 +129,7 @@ final class FlowGeneratorTest {
     @ParameterizedTest
     @EnumSource(
             value = FlowProfile.class,
-            names = {"ALL_TYPES", "LIQUIDATION"},
+            names = {"ALL_TYPES", "LIQUIDATION", "ORDINARY_FALL"},
             mode = EnumSource.Mode.EXCLUDE)
     @Tag("slow")
     void shouldKnowWhichOrdersAreLive(final FlowProfile profile) {
@@ -220,7 +220,7 @@ final class FlowGeneratorTest {
     @ValueSource(longs = {1, 2, 3, 10, 1000})
     void shouldGiveExactlyTheRowsAskedFor(final long count) {
         for (final FlowProfile profile : FlowProfile.values()) {
-            if (count >= profile.minCount() && profile != FlowProfile.ALL_TYPES && profile != FlowProfile.LIQUIDATION) {
+            if (count >= profile.minCount() && (profile.isPlainBook() || profile == FlowProfile.AUCTION_DAY)) {
                 assertEquals(count, observe(profile, count).rows);
             }
         }

@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -18,8 +20,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.EmbeddedConfig;
+import org.tallystick.flow.Instruments;
+import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.node.Durability;
 
 /** The files that a flow with assets leaves, in the engine alone and in a whole exchange. */
@@ -42,18 +47,8 @@ final class ClearedFlowTest {
     @CsvSource({"clearing-cases, 3, true", "solvency-cases, 4, false"})
     @Tag("slow")
     void shouldAgreeWithTheSharedCases(String set, int rules, boolean inBothModes) throws IOException {
-        Path cases = SHARED.resolve(set);
-        assumeTrue(
-                Files.isDirectory(cases),
-                () -> "the cases are not part of the repository, and " + cases + " is missing");
-        List<Path> flows;
-        try (Stream<Path> all = Files.walk(cases)) {
-            flows = all.filter(file -> file.endsWith("flow.csv")).sorted().toList();
-        }
-
-        assertFalse(flows.isEmpty());
         RunFixture fixture = new RunFixture(folder).rules(rules);
-        for (Path flow : flows) {
+        for (Path flow : sharedFlows(set)) {
             if (inBothModes) {
                 runBoth(fixture, flow, flow.resolveSibling("instruments.csv"));
             } else {
@@ -66,6 +61,76 @@ final class ClearedFlowTest {
                         flow::toString);
             }
         }
+    }
+
+    private static List<Path> sharedFlows(String set) throws IOException {
+        Path cases = SHARED.resolve(set);
+        assumeTrue(
+                Files.isDirectory(cases),
+                () -> "the cases are not part of the repository, and " + cases + " is missing");
+        List<Path> flows;
+        try (Stream<Path> all = Files.walk(cases)) {
+            flows = all.filter(file -> file.endsWith("flow.csv")).sorted().toList();
+        }
+
+        assertFalse(flows.isEmpty());
+        return flows;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"solvency-cases", "money-cases"})
+    @Tag("slow")
+    void shouldKeepThePromisesOfTheSharedCases(String set) throws IOException {
+        RunFixture fixture = new RunFixture(folder);
+        for (Path flow : sharedFlows(set)) {
+            fixture.runEngine(flow, flow.resolveSibling("instruments.csv"), 0);
+            Map<String, BigDecimal> equities =
+                    equities(fixture, InstrumentsFile.read(flow.resolveSibling("instruments.csv")));
+            Path file = flow.resolveSibling("promise.csv");
+            for (String[] promise : Files.exists(file) ? rows(file) : List.<String[]>of()) {
+                BigDecimal has = equities.getOrDefault(owner(promise, promise[2]), BigDecimal.ZERO);
+                assertTrue(
+                        (promise[3].isEmpty() || has.compareTo(new BigDecimal(promise[3])) >= 0)
+                                && (promise[4].isEmpty() || has.compareTo(new BigDecimal(promise[4])) <= 0),
+                        () -> file + ": " + has + " breaks " + List.of(promise));
+            }
+        }
+    }
+
+    /** Balances plus unsettled amounts. All insurance funds and the liquidation account are one owner. */
+    private static Map<String, BigDecimal> equities(RunFixture run, Instruments instruments) throws IOException {
+        Map<String, BigDecimal> sums = new HashMap<>();
+        for (String[] balance : rows(run.engineFile("balances.csv"))) {
+            sums.merge(owner(balance, balance[2]), new BigDecimal(balance[3]), BigDecimal::add);
+        }
+        for (String[] position : rows(run.engineFile("positions.csv"))) {
+            int assetId =
+                    instruments.get(instruments.find(position[2])).clearing().quoteAssetId();
+            sums.merge(
+                    owner(position, instruments.get(assetId - 1).symbol()),
+                    new BigDecimal(position[6]),
+                    BigDecimal::add);
+        }
+        return sums;
+    }
+
+    private static String owner(String[] row, String asset) {
+        return asset + " " + (List.of("POOL", "HOUSE").contains(row[0]) ? "POOL" : row[0] + " " + row[1]);
+    }
+
+    private static List<String[]> rows(Path file) throws IOException {
+        return Files.readAllLines(file).stream()
+                .skip(1)
+                .map(line -> line.split(",", -1))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"scheduled-funding", "rejected-delisting"})
+    @Tag("slow")
+    void shouldDoInAnExchangeWhatTheEngineDoes(String name) throws IOException {
+        Path cases = GOLDEN.resolveSibling("fairness");
+        runBoth(new RunFixture(folder), cases.resolve(name + ".flow.csv"), cases.resolve("instruments.csv"));
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -22,14 +23,15 @@ import org.tallystick.testing.Golden;
  * The rules of {@code docs/reference/matching-rules.md}, {@code docs/reference/protection.md} and {@code docs/reference/clearing.md} at work, one case a file: {@code name.flow.csv} must do what
  * {@code name.events.txt} says, which begins with the rule in words. The expected files are the specification: with
  * {@code -Dtallystick.golden.update=true} they are written anew, and then every changed line is to be checked by hand.
- * {@code name.rules-3.txt} says what the flow does under version 3 of the rules. A case of clearing without one does the same under both.
+ * {@code name.rules-4.txt} and {@code name.rules-3.txt} say what the flow does under those versions of the rules. Without
+ * one, a case with money does the same as under the next version, back to the version that brought its folder.
  */
 final class GoldenCasesTest {
     private static final Path ROOT = Path.of("src/test/resources/golden");
     private static final String FLOW = ".flow.csv";
     private static final String EVENTS = ".events.txt";
-    private static final String OLD_EVENTS = ".rules-3.txt";
-    private static final int OLD_RULES = 3;
+    private static final int OLDEST_RULES = 3;
+    private static final Map<String, Integer> FIRST_RULES = Map.of("clearing", 3, "solvency", 4, "changes", 4);
     private static final String RULE = "## ";
 
     @TempDir
@@ -46,7 +48,7 @@ final class GoldenCasesTest {
 
     @Test
     void shouldHaveAFlowForEveryExpectation() throws IOException {
-        for (String ending : List.of(EVENTS, OLD_EVENTS)) {
+        for (String ending : List.of(EVENTS, ".rules-3.txt", ".rules-4.txt")) {
             for (Path events : files(ending)) {
                 assertTrue(
                         Files.exists(Path.of(events.toString().replace(ending, FLOW))), () -> "no flow for " + events);
@@ -60,6 +62,7 @@ final class GoldenCasesTest {
                 .matcher(Files.readString(Path.of("../../docs/reference/matching-rules.md"))
                         + Files.readString(Path.of("../../docs/reference/protection.md"))
                         + Files.readString(Path.of("../../docs/operating/calendars.md"))
+                        + Files.readString(Path.of("../../docs/operating/changes.md"))
                         + Files.readString(Path.of("../../docs/reference/clearing.md")))
                 .results()
                 .map(found -> found.group(1))
@@ -87,12 +90,16 @@ final class GoldenCasesTest {
 
     private void run(Path flow) throws IOException {
         Path events = Path.of(flow.toString().replace(FLOW, EVENTS));
-        Path oldEvents = Path.of(flow.toString().replace(FLOW, OLD_EVENTS));
         Golden.check(events, outcome(flow, events, MessageLimits.MAX_RULES_VERSION));
-        if (Files.exists(oldEvents)) {
-            Golden.check(oldEvents, outcome(flow, oldEvents, OLD_RULES));
-        } else if (flow.getParent().endsWith("clearing")) {
-            assertEquals(Files.readString(events), outcome(flow, events, OLD_RULES), () -> "no " + oldEvents);
+        int first = FIRST_RULES.getOrDefault(flow.getParent().getFileName().toString(), Integer.MAX_VALUE);
+        for (int rules = MessageLimits.MAX_RULES_VERSION - 1; rules >= OLDEST_RULES; rules--) {
+            Path oldEvents = Path.of(flow.toString().replace(FLOW, ".rules-" + rules + ".txt"));
+            if (Files.exists(oldEvents)) {
+                events = oldEvents;
+                Golden.check(events, outcome(flow, events, rules));
+            } else if (rules >= first) {
+                assertEquals(Files.readString(events), outcome(flow, events, rules), () -> "no " + oldEvents);
+            }
         }
     }
 
@@ -110,6 +117,8 @@ final class GoldenCasesTest {
                 || flow.endsWith("solvency/bad-input" + FLOW)
                 || flow.endsWith("clearing/close-out" + FLOW)) {
             found.addAll(filesOfARun(flow, rules, "trades.csv", "refusals.csv", "balances.csv", "positions.csv"));
+        } else if (flow.getParent().endsWith("fairness") || flow.getParent().endsWith("exits")) {
+            found.addAll(filesOfARun(flow, rules, "refusals.csv", "balances.csv", "positions.csv"));
         } else if (flow.getParent().endsWith("clearing") || flow.getParent().endsWith("solvency")) {
             found.addAll(filesOfARun(flow, rules, "balances.csv", "positions.csv"));
         }

@@ -11,11 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.flow.generate.CrashOptions;
+import org.tallystick.flow.generate.FallOptions;
 import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.report.ClearingReport;
 import org.tallystick.flow.report.Liquidations;
@@ -62,9 +65,25 @@ class LiquidationFlowTest {
         assertTrue(Long.parseLong(with.tradedLots()) > Long.parseLong(without.tradedLots()), with + " " + without);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @Tag("slow")
+    void shouldDeleverageLittleInAnOrdinaryFall(long seed) throws IOException {
+        RunFixture fixture = new RunFixture(folder);
+        FlowGenerator.ofFall(new FallOptions(20, 50, true), seed).write(fixture.flow());
+
+        RunSummary summary = fixture.runEngine(0);
+
+        Liquidations sums = summary.liquidations().get("OAK-PERP");
+        assertEquals(0, summary.rejected());
+        assertTrue(Double.parseDouble(sums.deleveragedPercent()) <= 8, sums::toString);
+        assertTrue(Double.parseDouble(sums.marginKeptPercent()) > 0, sums::toString);
+        assertTrue(Double.parseDouble(sums.fundResult()) > 0, sums::toString);
+    }
+
     private Liquidations crash(int budget) throws IOException {
         RunFixture fixture = new RunFixture(folder);
-        FlowGenerator.ofLiquidation(new CrashOptions(200, 4, BigDecimal.valueOf(budget)), 4200, 1)
+        FlowGenerator.ofLiquidation(new CrashOptions(200, 5, BigDecimal.valueOf(budget)), 4200, 1)
                 .write(fixture.flow());
 
         RunSummary summary = fixture.runEngine(0);

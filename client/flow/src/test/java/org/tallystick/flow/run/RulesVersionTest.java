@@ -66,7 +66,7 @@ final class RulesVersionTest {
     void shouldKeepTheRulesOfAnExistingExchange() throws IOException {
         RunFixture fixture = new RunFixture(folder).files(LIQUIDATION, INSTRUMENTS + "\n");
         Map<String, Liquidations> keptByTheHouse =
-                Map.of("FUT", new Liquidations("2", "0", "0", "0.00", "0.00", "USD"));
+                Map.of("FUT", new Liquidations("2", "0", "0", "0.00", "0.00", "USD", "0.0", "0.0", "40.00"));
 
         assertEquals(keptByTheHouse, runInFolder(fixture, 3).liquidations());
         assertEquals(keptByTheHouse, runInFolder(fixture, FlowRun.ANY_RULES).liquidations());
@@ -81,12 +81,28 @@ final class RulesVersionTest {
         RunSummary summary = runInFolder(fixture, FlowRun.ANY_RULES);
 
         assertEquals(Map.of(RejectReason.STALE_PRICE, 1L), summary.rejectedByReason());
-        assertEquals(Map.of("FUT", new Liquidations("2", "0", "2", "0.00", "0.00", "USD")), summary.liquidations());
+        assertEquals(
+                Map.of("FUT", new Liquidations("2", "0", "2", "0.00", "0.00", "USD", "100.0", "0.0", "0.00")),
+                summary.liquidations());
         assertStops(
                 "max_price_age_ms of FUT needs version 4",
                 () -> fixture.rules(3).runEngine(0));
         fixture.files(LIQUIDATION, INSTRUMENTS + "2\n");
         assertStops("max_price_age_ms 2 instead of 1", () -> runInFolder(fixture, 5));
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldSetSettlementTermsOrStop() throws IOException {
+        String instruments = INSTRUMENTS.replace("max_price_age_ms", "basis_ppm");
+        RunFixture fixture = new RunFixture(folder).files(LIQUIDATION, instruments + "-300\n");
+
+        assertStops("basis_ppm of FUT needs version 5", () -> fixture.rules(4).runEngine(0));
+        runInFolder(fixture, 5);
+        fixture.files(LIQUIDATION, instruments + "300\n");
+        assertStops("basis_ppm 300 instead of -300", () -> runInFolder(fixture, 5));
+        fixture.files(HEADER + "1,LIQUIDATION_FEE,FUT\n", instruments + "\n");
+        assertStops("row 1 needs version 5", () -> fixture.runEngine(0));
     }
 
     private RunSummary runInFolder(RunFixture files, int rules) throws IOException {
