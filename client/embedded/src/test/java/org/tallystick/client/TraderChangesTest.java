@@ -79,6 +79,16 @@ class TraderChangesTest implements TraderListener {
     }
 
     @Test
+    void shouldLearnANewTickFromARoundedStop() {
+        Dialog stop = trader.place(trader.order("ABC").sell(1).stop(99)).join();
+
+        change("AmendRequest", "tickSize", "5");
+
+        assertEquals(95, stop.report().terms().stopPx());
+        assertEquals(List.of("new ABC 1", "ABC is ABC 5 1"), heard);
+    }
+
+    @Test
     void shouldKeepAnOrderWithItsRenamedInstrument() {
         Dialog order = bid("ABC", 1, 100);
         change("RenameRequest", "newSymbol", "ABD");

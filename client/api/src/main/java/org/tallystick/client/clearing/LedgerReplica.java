@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
@@ -172,7 +173,19 @@ public final class LedgerReplica implements LedgerView, EventHandler {
      * @throws IOException where that fails
      */
     public void save(DataOutput out, int participantId) throws IOException {
-        SavedLedger.write(state, out, participantId);
+        save(out, participantId, Rules.NEWEST.schemaVersion());
+    }
+
+    /**
+     * Saves the same in the layout that a reader knows.
+     *
+     * @param out           takes the bytes for {@link #restore}
+     * @param participantId number of the participant; 0 for everything
+     * @param schemaVersion of the reader
+     * @throws IOException where that fails
+     */
+    public void save(DataOutput out, int participantId, int schemaVersion) throws IOException {
+        SavedLedger.write(state, out, participantId, schemaVersion);
     }
 
     /** {@return whether anybody hears its changes} */

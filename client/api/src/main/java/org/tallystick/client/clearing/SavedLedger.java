@@ -20,13 +20,13 @@ final class SavedLedger {
     private SavedLedger() {}
 
     /** Of one participant it leaves out the others, and the exchange's own money. Participant 0 stands for all. */
-    static void write(LedgerState state, DataOutput out, int participantId) throws IOException {
+    static void write(LedgerState state, DataOutput out, int participantId, int schemaVersion) throws IOException {
         boolean isWhole = participantId == 0;
         Predicate<Integer> isOwn = accountId -> isWhole || state.owners.get(accountId.intValue()) == participantId;
         out.writeBoolean(state.isComplete);
         writeMaps(out, key -> isWhole, state.fees, state.commonPools);
         writeMaps(out, key -> isWhole || key == participantId, state.makerFeesPpm);
-        writeTakerFees(out, state, participantId, SavedSafeguards.write(state, isWhole, isOwn));
+        writeTakerFees(out, state, participantId, SavedSafeguards.write(state, isWhole, isOwn, schemaVersion));
         List<Integer> accounts =
                 state.accounts.keySet().stream().filter(isOwn).sorted().toList();
         out.writeInt(accounts.size());

@@ -21,12 +21,15 @@ final class SavedSafeguards {
 
     private static final long FORMAT = 1;
 
+    /** The schema version whose readers expect settlement terms and debts. */
+    private static final int SETTLEMENT_SINCE = 4;
+
     /** Stands for {@link Long#MIN_VALUE}, which released readers reject. */
     private static final long ABSENT = Long.MIN_VALUE + 1;
 
     private SavedSafeguards() {}
 
-    static long[] write(LedgerState state, boolean isWhole, Predicate<Integer> isOwn) {
+    static long[] write(LedgerState state, boolean isWhole, Predicate<Integer> isOwn, int schemaVersion) {
         if (!state.hasSafeguards) {
             return new long[0];
         }
@@ -50,7 +53,7 @@ final class SavedSafeguards {
                 .sorted()
                 .forEach(out);
         out.add(END);
-        if (state.isFair) {
+        if (state.isFair && schemaVersion >= SETTLEMENT_SINCE) {
             writeSettlement(state, out, isOwn);
         }
         return out.build().map(number -> Math.max(ABSENT, number)).toArray();

@@ -105,7 +105,7 @@ final class SavedFeed {
             }
             if (!state.market.ledger().isEmpty() || state.market.ledger().hasSafeguards()) {
                 out.writeLong(LEDGER);
-                state.market.ledger().save(out, viewer);
+                state.market.ledger().save(out, viewer, version);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -9,6 +9,7 @@ import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.RestateReason;
 
 /**
  * Lists the instruments of a venue again. Unlike a refresh, it holds no request. A mere sign of a change first costs one request
@@ -78,6 +79,9 @@ final class InstrumentSearch {
             onRejected(report.rejectReason());
         } else if (report.execType() == ExecType.CANCELED) {
             onCancelled(report.cancelReason());
+        } else if (report.execType() == ExecType.RESTATED
+                && report.restateReasonRaw() == RestateReason.AMENDED.value()) {
+            check();
         }
     }
 

@@ -250,6 +250,8 @@ final class ForeignClientTest {
         PageLayout safeguards = new PageLayout("safeguards", joined.array());
         assertValues(safeguards, "tier.maintenancePpm", 50_000);
         assertValues(safeguards, "derivative.budget", 77_00);
+        assertValues(safeguards, "settlement.liquidationFeePpm", 5_000);
+        assertValues(safeguards, "settlement.nextFundingTime", Long.MIN_VALUE + 1);
         assertValues(safeguards, "derivative.heldPrice", Long.MIN_VALUE + 1);
         assertValues(
                 safeguards,
