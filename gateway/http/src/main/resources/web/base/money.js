@@ -1,7 +1,7 @@
 // What the views need to know about money and positions. The exchange computes balances and margins.
 
 import { abs, add, compare, decimalsOf, divide, multiply, round, sign, subtract } from "./decimal.js";
-import { state } from "./state.js";
+import { hasFairClearing, state } from "./state.js";
 import { grouped, money, signed } from "./words.js";
 
 export const isDerivative = (asset) => ["FUTURE", "PERPETUAL"].includes(asset?.clearing?.kind);
@@ -73,8 +73,12 @@ const isPartial = ({ remainingQty }) => sign(remainingQty) !== 0;
 const closedText = (event) =>
   `${isPartial(event) ? `${grouped(abs(event.qty))} of your` : "Your"} ${sizeText({ qty: add(event.qty, event.remainingQty) })}`;
 
-const restText = (event) =>
-  `${isPartial(event) ? `That left you ${sizeText({ qty: event.remainingQty })}. ` : ""}Any orders of the account in ${event.ticker} were cancelled, including stops`;
+function restText(event) {
+  const cancelled = `Any orders of the account in ${event.ticker} were cancelled`;
+  if (!isPartial(event)) return `${cancelled}, including stops`;
+  const kept = event.event === "CLOSE_OUT" ? "reduce-only stops" : "reduce-only orders that your cash covers";
+  return `That left you ${sizeText({ qty: event.remainingQty })}. ${cancelled}, ${hasFairClearing() ? `except ${kept}` : "including stops"}`;
+}
 
 const MARGIN_EVENTS = {
   CLOSE_OUT: (event, amount) => [
@@ -82,12 +86,17 @@ const MARGIN_EVENTS = {
     `${closedText(event)} was closed at the mark price of ${event.price}. ` +
       `The collateral of ${amount("backing")} was below the maintenance margin of ${amount("maintenanceMargin")}. ` +
       (sign(event.charge) > 0 ? `You paid ${amount("charge")} to the insurance fund. ` : "") +
+      (sign(event.refund ?? "0") > 0 ? `Of that, ${amount("refund")} was refunded. ` : "") +
       restText(event),
   ],
   DELEVERAGING: (event) => [
     isPartial(event) ? "Position partly deleveraged" : "Position deleveraged",
     `${closedText(event)} was closed at ${event.price} without a fee, against liquidated positions that the book could not absorb. ` +
       `The mark price was ${event.mark}. ${restText(event)}`,
+  ],
+  EXPIRY: (event) => [
+    "Position expired",
+    `${closedText(event)} was closed at the final price of ${event.price}, without a fee`,
   ],
   MARGIN_CALL: ({ orders }, amount) => [
     "Orders cancelled for margin",
@@ -99,11 +108,14 @@ const MARGIN_EVENTS = {
   ],
   LOSS_UNPAID: (_, amount) => [
     "Loss not paid in full",
-    `You owed ${amount("due")}, and paid ${amount("paid")}. No debt remains`,
+    `You owed ${amount("due")}, and paid ${amount("paid")}. ` +
+      (hasFairClearing()
+        ? "The rest is a debt until it is repaid from your available balance, or the account has nothing left"
+        : "No debt remains"),
   ],
 };
 
-/** The `subject` and the `text` of a liquidation, deleveraging, a margin call, a haircut or an unpaid loss. */
+/** The `subject` and the `text` of a liquidation, deleveraging, an expiry, a margin call, a haircut or an unpaid loss. */
 export function marginText(event) {
   const [title, text] = MARGIN_EVENTS[event.event](event, (field) => money(event[field], event.currency));
   const account = ownAccounts().length > 1 ? `, account ${accountName(event.accountID)}` : "";

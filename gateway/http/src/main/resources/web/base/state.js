@@ -94,6 +94,9 @@ export const hasSafeguards = () => state.session.rulesVersion >= 4;
 /** Whether instruments can be amended, renamed and delisted. */
 export const hasChanges = () => state.session.rulesVersion >= 4;
 
+/** Debts, anchored bands, and reduce-only orders below the minimum quantity. */
+export const hasFairClearing = () => state.session.rulesVersion >= 5;
+
 export const commandNamed = (name) =>
   isRecorded() ? undefined : state.session.user?.commands.find((command) => command.name === name);
 

@@ -10,6 +10,8 @@ const LABELS = new Map(
     DARK_BELOW: "If touched below",
     SLEEPING: "Untriggered",
     ELECTED: "Triggered",
+    AT_BAND: "Waits at band",
+    DEBT: "Debt repaid",
     CLOSE_OUT: "Liquidation",
     POOL: "Insurance fund",
     SHARES: "Quotas",
@@ -45,6 +47,12 @@ export function duration(ms) {
   const days = Math.floor(seconds / 86_400);
   const rest = clock(new Date((seconds % 86_400) * 1000).toJSON());
   return days > 0 ? `${days} d ${rest.replace(/^0/, "")}` : rest.replace(/^(00:)?0?/, "");
+}
+
+/** "8 h", "90 min" or "1.5 s" */
+export function spanText(ms) {
+  if (ms % 3_600_000 === 0) return `${ms / 3_600_000} h`;
+  return ms % 60_000 === 0 ? `${ms / 60_000} min` : `${ms / 1000} s`;
 }
 
 /** Reads "2026-03-02 09:30", with or without seconds, as UTC. Undefined if there is no such time. */
@@ -87,7 +95,7 @@ const REASONS = {
   INSUFFICIENT_FUNDS: "the account has insufficient funds",
   CLOSE_OUT: "your position was liquidated, in whole or in part",
   DELEVERAGED: "your position was deleveraged, in whole or in part",
-  STALE_PRICE: "prices were stale, so only orders that reduce a position were accepted",
+  STALE_PRICE: "a price was in doubt, so you could only reduce positions, and not spend their collateral",
   POSITION_LIMIT: "it would have exceeded your position limit",
   NOT_REDUCING: "it is reduce-only and found no opposite position",
   POSITION_BOUND: "the exchange has reached its capacity limit on positions",

@@ -9,7 +9,13 @@ const ROUTINE = ["REPEGGED", "TRAILED", "REFRESHED"];
 // A leg only follows its entry in these.
 const WITH_THE_ENTRY = ["ACCEPTED", "ENTRY_FILLED", "ACTIVATED"];
 
-function eventText(event, { standing, openQty }) {
+function eventText(event, { standing, openQty, stopPrice, limit, trailOffset }) {
+  if (event === "PRICE_BAND")
+    return `Stopped at the price band: ${grouped(openQty)} waits, and trades once the band allows it`;
+  if (event === "AMENDED") {
+    const prices = [stopPrice && `stop ${stopPrice}`, limit && `limit ${limit}`, trailOffset && `trail ${trailOffset}`];
+    return `Rounded to the new tick: ${prices.filter(Boolean).join(", ")}`;
+  }
   if (event === "OTHER_FILLED") return `Reduced to ${grouped(openQty)}: its linked order traded`;
   if (event === "POSITION_REDUCED")
     return `Reduced to ${grouped(openQty)}: it is reduce-only, and follows your position`;

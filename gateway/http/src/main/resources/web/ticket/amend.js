@@ -36,7 +36,7 @@ async function askValues(verb, order, hint, fields) {
     faultOf: () =>
       inputs
         .filter((input) => textOf(input) !== input.value)
-        .map((input) => faultOf(input, textOf(input), asset))
+        .map((input) => faultOf(input, textOf(input), asset, order.reduceOnly))
         .find(Boolean),
   });
   return Object.fromEntries(isAgreed ? inputs.filter(isChanged).map((input) => [input.name, textOf(input)]) : []);

@@ -1,21 +1,24 @@
 // Closing all or part of a position, at the market or at a limit.
 
-import { abs, compare, shareOf, sign } from "../base/decimal.js";
+import { abs, add, compare, shareOf, sign, subtract } from "../base/decimal.js";
 import { element, offer } from "../base/dom.js";
 import { accountName, closingSide, profitText, sizeText } from "../base/money.js";
 import { describe } from "../base/order.js";
-import { hasSafeguards, state } from "../base/state.js";
+import { hasSafeguards, isCall, state } from "../base/state.js";
 import { grouped } from "../base/words.js";
 import { positionKey } from "../link/account.js";
 import { place } from "../link/requests.js";
 import { ask } from "../view/ask.js";
 import { check } from "./checks.js";
-import { createInput, createShares, faultOf } from "./input.js";
+import { createInput, createShares, faultOf, leastQty } from "./input.js";
+
+// Fewer than the reduce-only orders that an account may have.
+const MOST_ORDERS = 64;
 
 /** The exchange cuts the order to the position, so the least quantity also closes a smaller one. */
 export function closingOrder(position, qty, terms) {
-  const { minQty, maxQty } = state.assets.get(position.assetID);
-  const [, within] = [minQty, qty, maxQty].sort(compare);
+  const asset = state.assets.get(position.assetID);
+  const [, within] = [leastQty(asset, true), qty, asset.maxQty].sort(compare);
   return { account: position.accountID, side: closingSide(position), qty: within, reduceOnly: true, ...terms };
 }
 
@@ -33,15 +36,26 @@ export function partFault(input, position, asset) {
   if (fault || compare(text, abs(position.qty)) === 0) return fault;
   return compare(text, abs(position.qty)) > 0
     ? `The position is only ${grouped(abs(position.qty))}.`
-    : faultOf({ ...input, name: "qty" }, text, asset);
+    : faultOf({ ...input, name: "qty" }, text, asset, true);
+}
+
+/** The quantities of the orders that close so much. */
+function partsOf(qty, { maxQty }) {
+  const parts = [];
+  for (let rest = qty; sign(rest) > 0 && parts.length < MOST_ORDERS; rest = subtract(rest, maxQty)) {
+    parts.push([rest, maxQty].sort(compare)[0]);
+  }
+  return parts;
 }
 
 function summaryOf(order, qty, position, asset) {
   const price = order.limit ?? position.mark;
-  const [closed] = [order.qty, qty].sort(compare);
+  const parts = partsOf(qty, asset);
+  const closed = parts.reduce(add);
   const lines = [
     `${describe(order, asset.ticker)}, reduce-only, in account ${accountName(position.accountID)}.`,
-    compare(order.qty, qty) < 0 && "That is the maximum for one order. The rest of the position stays.",
+    parts.length > 1 && `That is the maximum for one order, so ${parts.length} orders close ${grouped(closed)}.`,
+    compare(closed, qty) < 0 && "The rest of the position stays.",
     `Profit at ${order.limit ? "" : "the mark price of "}${price}, before fees: ${profitText(position, closed, price)}.`,
   ];
   return [
@@ -74,11 +88,12 @@ export function askClose(position) {
   const isLimit = () => textOf(type) === "LIMIT";
   const fieldFault = () =>
     outdatedFault(position) ?? partFault(qty, position, asset) ?? (isLimit() && faultOf(limit, textOf(limit), asset));
-  const order = () =>
-    closingOrder(position, textOf(qty), {
+  const marketTimeInForce = () => (isCall(asset.phase) ? "DAY" : "IOC");
+  const order = (part = textOf(qty)) =>
+    closingOrder(position, part, {
       type: textOf(type),
       limit: isLimit() ? textOf(limit) : undefined,
-      timeInForce: isLimit() && hasSafeguards() ? "GTC" : "IOC",
+      timeInForce: isLimit() && hasSafeguards() ? "GTC" : marketTimeInForce(),
     });
   ask({
     title: `Close ${sizeText(position)} ${asset.ticker}?`,
@@ -89,6 +104,12 @@ export function askClose(position) {
       summary.replaceChildren(...(fieldFault() ? [] : summaryOf(order(), textOf(qty), position, asset)));
     },
     faultOf: () => fieldFault() || check(order(), asset).find(({ level }) => level === "error")?.text,
-    send: async () => (await place(asset, order()))?.message,
+    async send() {
+      for (const each of partsOf(textOf(qty), asset).map((part) => order(part))) {
+        const refusal = await place(asset, each);
+        if (refusal) return refusal.message;
+      }
+      return undefined;
+    },
   });
 }

@@ -2,6 +2,7 @@
 
 import { compare, isDecimal, isMultiple, round, sign, step } from "../base/decimal.js";
 import { arrowSteps, button, element } from "../base/dom.js";
+import { hasFairClearing } from "../base/state.js";
 import { grouped, readTime } from "../base/words.js";
 
 const sizeOf = (kind, asset) => ({ price: asset.tickSize, quantity: asset.lotSize, integer: "1" })[kind];
@@ -25,8 +26,10 @@ export function amountFault(label, text, { currency, decimals }) {
   return compare(text, round(text, decimals)) === 0 ? undefined : `${label}: ${currency} has ${decimals} decimals.`;
 }
 
+export const leastQty = (asset, isReduceOnly) => (isReduceOnly && hasFairClearing() ? asset.lotSize : asset.minQty);
+
 /** What is wrong with the text of a field, if anything. */
-export function faultOf({ kind, name, label, optional }, text, asset) {
+export function faultOf({ kind, name, label, optional }, text, asset, isReduceOnly) {
   if (["choice", "flag", "text"].includes(kind)) return undefined;
   if (!text) return optional ? undefined : `${label} is missing.`;
   if (kind === "time") return readTime(text) ? undefined : "Write the time like 2027-03-02 17:30.";
@@ -40,8 +43,9 @@ export function faultOf({ kind, name, label, optional }, text, asset) {
     const near = new Set([-1, 1].map((steps) => stepped(kind, text, steps, asset)));
     return `${label} ${text} is not a multiple of the ${kind === "price" ? "tick" : "lot"} size ${size}. Use ${[...near].join(" or ")}.`;
   }
-  if (name === "qty" && (compare(text, asset.minQty) < 0 || compare(text, asset.maxQty) > 0)) {
-    return `${label} must be from ${grouped(asset.minQty)} to ${grouped(asset.maxQty)}.`;
+  const least = leastQty(asset, isReduceOnly);
+  if (name === "qty" && (compare(text, least) < 0 || compare(text, asset.maxQty) > 0)) {
+    return `${label} must be from ${grouped(least)} to ${grouped(asset.maxQty)}.`;
   }
   return undefined;
 }

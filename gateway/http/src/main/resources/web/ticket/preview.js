@@ -4,7 +4,7 @@ import { sign } from "../base/decimal.js";
 import { byId, figures, setText } from "../base/dom.js";
 import { availableOf, balanceKey, isDerivative, ownAccounts, percentOfPpm, sizeText } from "../base/money.js";
 import { changed, follow, may, state } from "../base/state.js";
-import { leverageText, money, percentText, toneOfNumber, toneOfRatio } from "../base/words.js";
+import { leverageText, money, percentText, spanText, toneOfNumber, toneOfRatio } from "../base/words.js";
 import { presentOwner } from "../link/account.js";
 import { assetPath, pause, request } from "../link/http.js";
 
@@ -45,12 +45,22 @@ async function load() {
   changed("preview");
 }
 
-function termsText({ makerFeePpm, takerFeePpm, tiers = [], currency }) {
+const settlementText = ({ liquidationFeePpm, fundingPeriodMs, fundingIntervalMs, basisPpm }) =>
+  [
+    liquidationFeePpm !== undefined && ` Liquidation fee ${percentOfPpm(liquidationFeePpm)}.`,
+    fundingPeriodMs && ` Funding period ${spanText(fundingPeriodMs)}.`,
+    fundingIntervalMs && ` Funding is paid every ${spanText(fundingIntervalMs)}.`,
+    basisPpm && ` Basis ${percentOfPpm(basisPpm)}.`,
+  ]
+    .filter(Boolean)
+    .join("");
+
+function termsText({ makerFeePpm, takerFeePpm, tiers = [], currency, ...terms }) {
   const fees = `Fees: maker ${percentOfPpm(makerFeePpm)}, taker ${percentOfPpm(takerFeePpm)}.`;
   const [first, second] = tiers;
   if (!first) return fees;
   const more = second ? `, up to a value of ${money(second.fromValue, currency)}` : "";
-  return `${fees} Margin: initial ${percentOfPpm(first.initialPpm)}, maintenance ${percentOfPpm(first.maintenancePpm)}${more}.`;
+  return `${fees} Margin: initial ${percentOfPpm(first.initialPpm)}, maintenance ${percentOfPpm(first.maintenancePpm)}${more}.${settlementText(terms)}`;
 }
 
 function showRisk(accountID) {

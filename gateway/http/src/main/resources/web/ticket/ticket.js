@@ -2,6 +2,7 @@
 
 import { compare, multiply, step } from "../base/decimal.js";
 import { byId, element, keyedList, offer, setText } from "../base/dom.js";
+import { isDerivative } from "../base/money.js";
 import { describe, legsText } from "../base/order.js";
 import { isAway } from "../base/shards.js";
 import { draw, follow, isRecorded, may, state } from "../base/state.js";
@@ -44,13 +45,14 @@ function readFields() {
   const accounts = state.session.user?.accounts ?? [];
   const values = { side };
   const faults = [];
+  const isReduceOnly = isDerivative(state.asset) && byId("ticket-reduceOnly").checked;
   for (const input of inputs) {
     const { row, control } = input;
     row.hidden = !input.when(values, accounts);
     if (row.hidden) continue;
     if (input.options) offer(control, input.options(values, accounts));
     const value = input.kind === "flag" ? control.checked : control.value.trim();
-    const fault = state.asset && faultOf(input, value, state.asset);
+    const fault = state.asset && faultOf(input, value, state.asset, isReduceOnly);
     control.ariaInvalid = String(Boolean(fault && value));
     if (fault) faults.push({ ...error(fault), control, isMissing: !value });
     if (value) values[input.name] = value;

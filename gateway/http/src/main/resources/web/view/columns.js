@@ -14,7 +14,7 @@ import {
 } from "../base/money.js";
 import { describe, ending, endReason, isAlert, isOpen, limitText, sideOf, statusText, terms } from "../base/order.js";
 import { isAway, shortId } from "../base/shards.js";
-import { commandNamed, hasSafeguards, may, mayCancel, state } from "../base/state.js";
+import { commandNamed, hasFairClearing, hasSafeguards, may, mayCancel, state } from "../base/state.js";
 import {
   clock,
   dateAndClock,
@@ -44,6 +44,14 @@ const profit = (title, amountOf) => ({
   ...number(title, (row) => signed(amountOf(row))),
   tone: (row) => toneOfNumber(amountOf(row)),
 });
+/** A gain or loss that only some rows have. */
+const result = (title, hint, amountOf, unitOf = () => "") => ({
+  ...profit(title, amountOf),
+  text: (row) => amountOf(row) && signed(amountOf(row)) + unitOf(row),
+  hint,
+  optional: true,
+});
+const unlessZero = (text) => (text && sign(text) !== 0 ? text : undefined);
 const amount = (title, field) => number(title, (row) => grouped(row[field]));
 /** A figure that only a position in a derivative has. */
 const margined = (title, text) => ({
@@ -96,13 +104,15 @@ function unrealized({ assetID, qty, averagePrice, unrealizedProfit }) {
   return round(gain, asset.clearing?.currencyDecimals ?? asset.priceDecimals + asset.qtyDecimals);
 }
 
-/** In a derivative on the margin, else on the cost. */
-function returnOf({ assetID, qty, averagePrice, returnPercent }) {
+/** Outside derivatives, which alone have a currency. */
+function returnOnCost({ assetID, qty, averagePrice, currency }) {
   const last = state.assets.get(assetID)?.last;
-  if (returnPercent || !last || !averagePrice || sign(qty) === 0) return returnPercent;
+  if (currency || !last || !averagePrice || sign(qty) === 0) return undefined;
   const change = percentFrom(averagePrice, last);
   return change && multiply(change, String(sign(qty)));
 }
+
+const grossProfit = (position) => position.realizedProfit && add(position.realizedProfit, unrealized(position) ?? "0");
 
 const positionAction = (title, key, run, isOffered = () => true) => ({
   title,
@@ -124,7 +134,9 @@ const fillValue = ({ assetID, feeCurrency, qty, price }) =>
 function causeOf({ kind, amount, otherAccountID, tradeID, orderID, reference, count, since }) {
   const other = otherAccountID && `${sign(amount) < 0 ? "to" : "from"} account ${accountName(otherAccountID)}`;
   const run = {
-    FUNDING: "funding, including unsettled profit or loss",
+    FUNDING: hasFairClearing() ? undefined : "funding, including unsettled profit or loss",
+    REFUND: "the part of a liquidation charge that was not needed",
+    DEBT: "an earlier unpaid loss, to the insurance fund",
     CLOSE_OUT: "liquidation charge, to the insurance fund",
   }[kind];
   return [
@@ -252,11 +264,32 @@ export const TABLES = [
       number("Average", averageText),
       number("Mark or last", (position) => position.mark ?? state.assets.get(position.assetID)?.last),
       profit("Unrealized", unrealized),
-      { ...profit("Return", returnOf), text: (position) => returnOf(position) && `${signed(returnOf(position))}%` },
+      result("Return on cost", "The unrealized profit in percent of the cost", returnOnCost, () => "%"),
+      result(
+        "Return on initial margin",
+        "The unrealized profit in percent of the initial margin at the average price, and not of your equity",
+        (position) => position.returnPercent,
+        () => "%",
+      ),
       profit("Realized", (position) => position.realizedProfit),
-      profit(
-        "Profit",
-        (position) => position.realizedProfit && add(position.realizedProfit, unrealized(position) ?? "0"),
+      {
+        ...result("Profit", "Realized and unrealized, before fees", grossProfit),
+        text: (position) => (position.netProfit ? "" : signed(grossProfit(position))),
+      },
+      result(
+        "Fees",
+        "Trading fees and liquidation costs; negative if you paid",
+        ({ fees }) => fees && subtract("0", fees),
+      ),
+      result("Funding", "Negative if you paid", (position) => position.funding),
+      result("Loss sharing", "Losses that you have not paid, less haircuts", (position) =>
+        unlessZero(position.lossSharing),
+      ),
+      result(
+        "Net profit",
+        "What this instrument has added to the account's equity, after fees and funding",
+        (position) => position.netProfit,
+        ({ costsSince }) => (costsSince ? ` (costs since ${dateAndClock(costsSince)})` : ""),
       ),
       margined("Margin", (position) => grouped(position.initialMargin)),
       margined("Maintenance", (position) => grouped(position.maintenanceMargin)),
@@ -285,6 +318,7 @@ export const TABLES = [
       amount("Margin", "margin"),
       { ...amount("Available", "available"), tone: (row) => (sign(row.available) < 0 ? "sell" : "") },
       amount("Equity", "equity"),
+      { ...number("Debt", (row) => unlessZero(row.debt) && grouped(row.debt)), tone: () => "sell", optional: true },
       { ...number("Leverage", (row) => leverageText(row.leverage), 100), optional: true },
       { ...MARGIN_RATIO, optional: true },
     ],

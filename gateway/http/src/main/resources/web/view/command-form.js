@@ -32,6 +32,9 @@ const OF_DERIVATIVES = [
   "INSURANCE",
   "PAYOUT",
   "LIQUIDATION_BUDGET",
+  "LIQUIDATION_FEE",
+  "FUNDING_TERMS",
+  "BASIS",
   "PRICE_GUARD",
   "PRICE_CONFIRMATION",
 ];
@@ -66,6 +69,8 @@ const DRASTIC = {
     `The mark price of ${assetID} is held near ${price}. Positions that then lack margin are liquidated.`,
   PRICE_CONFIRMATION: ({ assetID, price }) =>
     `${assetID} takes the price ${price} despite its guard. Positions that then lack margin are liquidated.`,
+  BASIS: ({ assetID }) =>
+    `The next index price moves the mark price of ${assetID} to the new basis. Positions that then lack margin are liquidated.`,
   FINAL_PRICE: ({ assetID, price }) =>
     `${assetID} is settled at ${price} and closed permanently. All its orders and positions end.`,
   AMEND: ({ assetID }) => `Orders in ${assetID} that do not fit the new terms are cancelled.`,

@@ -18,7 +18,7 @@ const storageName = () => `dismissed.${state.session.user.participant}`;
 const redraw = draw(["marginEvents"], () => {
   const unread = state.marginEvents.filter((event) => event.seq > (dismissed[placeOf(event)] ?? 0));
   // Every settlement cycle may bring a haircut. It must not hide the loss of a position.
-  const shown = unread.findLast(({ event }) => ["CLOSE_OUT", "DELEVERAGING"].includes(event)) ?? unread.at(-1);
+  const shown = unread.findLast(({ qty }) => qty) ?? unread.at(-1);
   byId("notice").hidden = !shown;
   if (!shown) return;
   const { subject, text } = marginText(shown);

@@ -1,7 +1,7 @@
 // The price bands and the collar of the selected instrument, and the time to its next phase.
 
 import { byId, setText } from "../base/dom.js";
-import { draw, state } from "../base/state.js";
+import { draw, hasFairClearing, state } from "../base/state.js";
 import { dateAndClock, duration, words } from "../base/words.js";
 import { LineStyle } from "../vendor/lightweight-charts.js";
 import { isNarrow, prices } from "./chart.js";
@@ -24,7 +24,7 @@ function countdown({ phase, time, latestTime = time }) {
   return now < latest ? `${words(phase)} at random within ${duration(latest - now)}` : `${words(phase)} is due`;
 }
 
-draw(["protection", "nextPhase", "time"], () => {
+draw(["protection", "nextPhase", "time", "marks"], () => {
   const { lowerBand, upperBand, lowerCollar, upperCollar, auctionSeconds } = state.protection ?? {};
   const next = state.time && state.nextPhase;
   byId("protection").hidden = !lowerBand && !lowerCollar && !next;
@@ -32,6 +32,7 @@ draw(["protection", "nextPhase", "time"], () => {
   byId("bands").title = auctionSeconds
     ? "An order that would trade outside them starts a volatility auction"
     : "Nothing trades outside them";
+  if (hasFairClearing() && state.marks.index) byId("bands").title += ". They follow the index, and not the trades";
   setText(byId("collar"), lowerCollar && `Collar ${lowerCollar} – ${upperCollar}`);
   byId("collar").title = "A buy above it, or a sell below it, is rejected";
   setText(byId("next-phase"), next && countdown(next));

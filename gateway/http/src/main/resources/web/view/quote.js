@@ -1,10 +1,10 @@
 // The selected instrument: its price, day, phase and auction, and the marks of a derivative.
 
-import { abs, divide, multiply, percentFrom, sign } from "../base/decimal.js";
+import { abs, divide, multiply, percentFrom, round, sign } from "../base/decimal.js";
 import { byId, figures, setText } from "../base/dom.js";
 import { isDerivative, tradeValue } from "../base/money.js";
 import { phaseOf } from "../base/shards.js";
-import { draw, hasSafeguards, isCall, state } from "../base/state.js";
+import { draw, hasFairClearing, hasSafeguards, isCall, state } from "../base/state.js";
 import { dateAndClock, duration, grouped, money, signed, toneOfNumber, toneOfPhase, words } from "../base/words.js";
 
 /** The change since the previous close; on the first day, since the open. */
@@ -39,9 +39,10 @@ const fundingTitle = ({ fundingPerLot, time }) =>
 
 function staleText({ heldPrice, heldKind, anchor, anchorTime }) {
   const cause = heldPrice
-    ? `the ${heldKind.toLowerCase()} ${heldPrice} is too far from ${anchor}, and awaits an operator`
+    ? `the ${heldKind === "FINAL" ? "final price" : heldKind.toLowerCase()} ${heldPrice} is too far from ${anchor}, and awaits an operator`
     : `the last external price is from ${dateAndClock(anchorTime)} UTC`;
-  return `Stale prices: ${cause}. Only orders that reduce a position are accepted.`;
+  const lock = hasFairClearing() ? " Its collateral cannot be spent or withdrawn." : "";
+  return `Stale prices: ${cause}. Only orders that reduce a position are accepted.${lock}`;
 }
 
 const unprotectedText = () =>
@@ -56,9 +57,15 @@ draw(["marks", "session"], () => {
   );
 });
 
-/** The time to the next funding, if the gateway knows of a schedule. */
+/** The rate and time of the exchange's next funding; else the time by a price feed's schedule, if the gateway has one. */
 function fundingCountdown({ ticker, clearing }) {
-  const { intervalMs } = state.session.fundingSchedules?.find((each) => each.ticker === ticker) ?? {};
+  const { nextFundingTime, nextFundingRate } = state.marks;
+  if (nextFundingTime && state.time) {
+    const percent = signed(round(multiply(nextFundingRate, "100"), 4));
+    return `${percent}% in ${duration(Date.parse(nextFundingTime) - Date.parse(state.time))}`;
+  }
+  const { intervalMs } =
+    state.session.fundingSchedules?.find((each) => each.ticker === ticker && !each.byExchange) ?? {};
   const isScheduled = intervalMs && state.time && clearing.kind === "PERPETUAL" && !state.marks.expired;
   return isScheduled ? `in ${duration(intervalMs - (Date.parse(state.time) % intervalMs))}` : undefined;
 }
@@ -72,6 +79,7 @@ draw(["asset", "marks", "time", "session"], () => {
   byId("marks").children[2].title = funding ? fundingTitle(funding) : "";
   const countdown = fundingCountdown(asset);
   byId("marks").children[3].hidden = !countdown;
+  byId("marks").children[3].title = "Longs pay a positive rate, and shorts a negative one. It changes with the prices";
   showMarks(
     mark,
     index,

@@ -40,15 +40,16 @@ function createRow(columns, actions, headings) {
   return { node, update };
 }
 
-function heading({ title, width, style = "" }) {
+function heading({ title, width, style = "", hint }) {
   const cell = element("th", { scope: "col", className: style }, title);
+  if (hint) cell.title = hint;
   if (width) cell.style.width = `${width}px`;
   return cell;
 }
 
 /**
  * Returns the function that shows items, or a text if there are none.
- * A column is `{title, text(item), width, style, tone(item), share(item)}`. A share of 0 to 1 is drawn as a bar.
+ * A column is `{title, text(item), width, style, hint, tone(item), share(item)}`. A share of 0 to 1 is drawn as a bar.
  * A column that is `optional` is hidden while no item has a text for it, and so are `optionalActions` that apply to none.
  * An action is `{title, key, run(item), applies(item), subject(item)}`.
  */

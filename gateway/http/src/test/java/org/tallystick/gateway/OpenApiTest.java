@@ -82,6 +82,9 @@ class OpenApiTest {
             funding {'rate':'0.01'}
             marginTerms {'maxPriceAgeMs':3600000,'tiers':[{'fromValue':0,'initialPpm':100000,'maintenancePpm':50000}]}
             liquidationBudget {'amount':5}
+            liquidationFee {'liquidationFeePpm':100}
+            fundingTerms {'fundingIntervalMs':86400000}
+            basis {'basisPpm':100}
             priceGuard {'maxJump':50}
             priceConfirmation {'price':160}
             finalPrice {'price':100}
@@ -119,6 +122,8 @@ class OpenApiTest {
             "closePosition",
             "marginTerms",
             "liquidationBudget",
+            "liquidationFee",
+            "fundingTerms",
             "priceGuard",
             "priceConfirmation");
 
@@ -238,11 +243,12 @@ class OpenApiTest {
             user.post("/admin/currency", "{'decimals':2,'symbol':'" + symbol + "'}")
                     .ok();
         }
-        for (String ticker : List.of("PERP", "LAST")) {
+        for (String ticker : List.of("PERP", "LAST", "FUT")) {
             user.post(
                             "/admin/asset",
-                            "{'ticker':'" + ticker
-                                    + "','tickSize':1,'lotSize':1,'clearing':{'kind':'perpetual','currency':'USD','tiers':[{'fromValue':0,'initialPpm':100000,'maintenancePpm':50000}]}}")
+                            "{'ticker':'" + ticker + "','tickSize':1,'lotSize':1,'clearing':{'kind':'"
+                                    + ("FUT".equals(ticker) ? "future" : "perpetual")
+                                    + "','currency':'USD','tiers':[{'fromValue':0,'initialPpm':100000,'maintenancePpm':50000}]}}")
                     .ok();
         }
         WebClient two = fixture.user("TWO", gateway);
@@ -284,7 +290,7 @@ class OpenApiTest {
                 api.get("paths").get(route.path()).get(route.method().toLowerCase(Locale.ROOT));
         String name = operation.get("operationId").asText();
         String clientId = "for-" + Integer.toHexString(name.hashCode());
-        String asset = OF_DERIVATIVES.contains(name) ? "PERP" : "ABC";
+        String asset = OF_DERIVATIVES.contains(name) ? "PERP" : "basis".equals(name) ? "FUT" : "ABC";
         Stream.of("ABC", asset)
                 .distinct()
                 .forEach(each -> user.post("/assets/" + each + "/admin/phase", "{'phase':'continuous'}")

@@ -3,6 +3,7 @@ package org.tallystick.gateway.door;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -99,15 +100,23 @@ public record SessionRoutes(
     }
 
     /** The exchange's own schedule replaces the one that the gateway was given. */
-    private Map<String, Duration> fundingIntervals() {
-        Map<String, Duration> intervals = new LinkedHashMap<>(config.fundingIntervals());
+    private Collection<ObjectNode> fundingSchedules() {
+        Map<String, ObjectNode> schedules = new LinkedHashMap<>();
+        config.fundingIntervals()
+                .forEach((ticker, interval) -> schedules.put(ticker, schedule(ticker, interval.toMillis())));
         for (ClearedInstrument each : market.readLedger(LedgerReplica::instruments)) {
             if (each.nextFunding() != null) {
-                intervals.put(
-                        each.symbol(), Duration.ofMillis(each.settlementTerms().fundingIntervalMs()));
+                schedules.put(
+                        each.symbol(),
+                        schedule(each.symbol(), each.settlementTerms().fundingIntervalMs())
+                                .put("byExchange", true));
             }
         }
-        return intervals;
+        return schedules.values();
+    }
+
+    private static ObjectNode schedule(String ticker, long intervalMs) {
+        return ApiJson.object().put("ticker", ticker).put("intervalMs", intervalMs);
     }
 
     private ObjectNode describe(Call call, Caller caller, LogIns.LogIn logIn) {
@@ -132,10 +141,7 @@ public record SessionRoutes(
         config.demoUsers()
                 .forEach((name, roles) ->
                         demoUsers.addObject().put("participant", name).putPOJO("roles", roles));
-        ArrayNode schedules = answer.putArray("fundingSchedules");
-        fundingIntervals()
-                .forEach((ticker, interval) ->
-                        schedules.addObject().put("ticker", ticker).put("intervalMs", interval.toMillis()));
+        answer.putArray("fundingSchedules").addAll(fundingSchedules());
         return answer.putPOJO("peers", sites.peers(call.request()))
                 .putPOJO(
                         "callPhases",

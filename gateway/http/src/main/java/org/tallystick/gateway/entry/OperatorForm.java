@@ -242,16 +242,14 @@ final class OperatorForm {
         explainMoney(error, reason, blamed, receipt.outcome().badFieldBound());
         if (CLOCK_RESET.equals(command.definition().message().name()) && Reasons.has(CLOCK_RESET, reason.name())) {
             error.body().put("message", Reasons.of(CLOCK_RESET, reason.name()).text(fact -> null));
-        } else if (reason == RejectReason.BAD_VALUE && blamed != null) {
+        } else if (reason == RejectReason.BAD_VALUE
+                && blamed != null
+                && !CommandApi.isOfSettlementTerms(command.definition())) {
             String hint = "limitValue".equals(blamed.wire().name())
                     ? "OPEN_ORDERS and MESSAGE_RATE take whole numbers, the rate up to "
                             + MessageLimits.MAX_MESSAGE_RATE
                     : blamed.description();
-            String nearest = error.body().has("bound")
-                    ? " The nearest that would pass is "
-                            + error.body().get("bound").asText() + "."
-                    : "";
-            error.body().put("message", error.getMessage() + nearest + " " + hint + ".");
+            error.body().put("message", error.getMessage() + " " + hint + ".");
         }
         throw error;
     }
@@ -270,13 +268,14 @@ final class OperatorForm {
         if (bound != null) {
             error.body().put("bound", bound);
         }
-        if (bound != null && reason == RejectReason.STALE_PRICE) {
+        if (reason == RejectReason.STALE_PRICE) {
             error.body()
-                    .put(CommandApi.CURRENCY, currency.symbol())
                     .put(
                             "message",
-                            "The account has a position whose price is in doubt, so at most " + bound + " "
-                                    + currency.symbol() + " may leave it.");
+                            sentence(Reasons.has(name, reason.name()) ? name : "CommandRejected", reason, bound));
+            if (bound != null) {
+                error.body().put(CommandApi.CURRENCY, currency.symbol());
+            }
         } else if (bound != null && blamed.kind() == FieldKind.AMOUNT) {
             String most = bound + " " + currency.symbol();
             error.body()
@@ -289,18 +288,19 @@ final class OperatorForm {
                                             : " would take the currency's total beyond its limit. At most " + most
                                                     + " would pass."));
         } else if (reason == RejectReason.PRICE_JUMP) {
-            error.body()
-                    .put(
-                            "message",
-                            Reasons.of(name, reason.name())
-                                    .text(fact -> "event.badFieldBound".equals(fact)
-                                            ? bound
-                                            : understood.path(fact).asText(null)));
+            error.body().put("message", sentence(name, reason, bound));
         } else if (Reasons.has(name, reason.name())
                 && (reason == RejectReason.INSUFFICIENT_FUNDS
                         || CommandApi.roles(command.definition()).contains(RouteRole.MONEY))) {
-            error.body().put("message", Reasons.of(name, reason.name()).text(fact -> null));
+            error.body().put("message", sentence(name, reason, bound));
         }
+    }
+
+    private String sentence(String message, RejectReason reason, String bound) {
+        return Reasons.of(message, reason.name())
+                .text(fact -> "event.badFieldBound".equals(fact)
+                        ? bound
+                        : understood.path(fact.replaceFirst("^command\\.", "")).asText(null));
     }
 
     /** {@return the command that tells whether this closure would be applied} */

@@ -20,8 +20,8 @@ class ClearedTradingTest extends WithPerpetual {
         operate("index", "{'price':'10.01'}");
         operate("mark", "{'price':'10.10'}");
         operate("funding", "{'rate':'0.001'}");
-        page.shows("#marks", "Mark 10.10 Index 10.01 Last funding +0.0990%").shows("#positions", "10.10 +2.50");
-        page.click("#tab-balances").shows("#balances", "main " + currency + " 100.74 0.00 50.50 50.24");
+        page.shows("#marks", "Mark 10.10 Index 10.01 Last funding +0.1000%").shows("#positions", "10.10 +2.50");
+        page.click("#tab-balances").shows("#balances", "main " + currency + " 100.73 0.00 50.50 50.23");
         assertEquals(List.of(), page.unnamedControls());
 
         page.press(Keys.ESCAPE, "p", Keys.DELETE)
@@ -127,6 +127,7 @@ class ClearedTradingTest extends WithPerpetual {
         // 29.99 less 0.46 for each of 80 lots leaves no margin for any rest.
         page.shows("#notice", "Your long 80 was closed at the mark price of 9.20")
                 .shows("#notice", "You paid 29.99")
+                .shows("#notice", "was refunded")
                 .counts(".position-line", 0);
         page.reload()
                 .shows("#notice", "Position liquidated")

@@ -164,6 +164,11 @@ class PerpetualTradingTest extends WithPerpetual {
 
         operate("rename", "{'newSymbol':'" + Floor.FUNDED + "'}");
         try {
+            String admin = "/assets/" + Floor.FUNDED + "/admin/";
+            floor.command(admin + "index", "{'price':'10.25'}");
+            floor.command(admin + "fundingTerms", "{'fundingIntervalMs':86400000}");
+            page.shows("#marks", "Next funding 0.0000% in").hasInView("#marks");
+            floor.command(admin + "fundingTerms", "{'fundingIntervalMs':0}");
             page.shows("#marks", "Next funding in").hasInView("#marks");
             page.run(
                     "faults.deaf = true; return import('/base/state.js').then(({set}) => set({time: '2026-03-02T14:58:30Z'}))");
@@ -171,6 +176,23 @@ class PerpetualTradingTest extends WithPerpetual {
         } finally {
             floor.command("/assets/" + Floor.FUNDED + "/admin/rename", "{'newSymbol':'" + ticker + "'}");
         }
+    }
+
+    @Test
+    void shouldShowTheNetProfitAndCloseALargePositionInAnAuction() {
+        floor.order(trader, ticker, "buy", 50, "10.05");
+        operate("funding", "{'rate':'0.001'}");
+        table("positions").shows(POSITIONS, "-2.50 -4.98% 0.00 -1.26 -0.50 -4.26");
+        operate("amend", "{'minQty':20,'maxQty':40}");
+        operate("phase", "{'phase':'opening_auction'}");
+        floor.order("BOB", ticker, "buy", 40, "9.95");
+        page.shows("#phase", "Opening auction").click("#positions [name=close]").shows("#ask", "2 orders close 50");
+        confirm();
+        assertEquals(List.of("10 DAY reduceOnly", "40 DAY reduceOnly"), openOrders());
+        // A preview may be in flight.
+        page.expectFailedRequests();
+        operate("delist", "{'price':'10.10'}");
+        page.shows("#notice", "Your long 50 was closed at the final price of 10.10");
     }
 
     @Test

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.zip.CRC32;
 import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -142,6 +144,50 @@ final class GatewayStartTest {
         }
         try (Gateway third = start(fixture.admin(), folder)) {
             assertAnswersAsTheSteadyOne(third, folder, "is rejected and rebuilt");
+        }
+    }
+
+    @Test
+    void shouldRecoverThePaymentsThatAnOlderStateLacks(@TempDir Path folder) throws IOException {
+        WebClient operator = fixture.user(GatewayFixture.OPERATOR, steady);
+        operator.post("/admin/currency", "{'symbol':'USD','decimals':0}").ok();
+        operator.post(
+                        "/admin/asset",
+                        "{'ticker':'P','tickSize':1,'lotSize':1,'clearing':{'kind':'perpetual','currency':'USD','takerFeePpm':20000,'tiers':[%s]}}"
+                                .formatted(MoneyFixture.TIER))
+                .ok();
+        operator.post("/assets/P/admin/phase", "{'phase':'continuous'}").ok();
+        operator.post("/assets/P/admin/mark", "{'price':100}").ok();
+        for (String user : List.of(ALICE, BOB)) {
+            operator.post("/admin/deposit", "{'currency':'USD','account':'%s/main','amount':99}".formatted(user))
+                    .ok();
+        }
+        bob.post("/assets/P/orders/makeOrder", MoneyFixture.limit("sell", 1, 100))
+                .ok();
+        alice.post("/assets/P/orders/makeOrder", MoneyFixture.limit("buy", 1, 100))
+                .ok();
+        operator.post("/assets/P/admin/funding", "{'rate':0.01}").ok();
+        start(fixture.admin(), folder).close();
+
+        // The payments come last: a flag, and 18 bytes for each of these two positions.
+        byte[] saved = Files.readAllBytes(folder.resolve(STATE));
+        int end = saved.length - Long.BYTES - 1 - 2 * 18;
+        CRC32 crc = new CRC32();
+        crc.update(saved, 0, end);
+        Files.write(
+                folder.resolve(STATE),
+                ByteBuffer.allocate(end + Long.BYTES)
+                        .put(saved, 0, end)
+                        .putLong(crc.getValue())
+                        .array());
+        try (Gateway upgraded = start(fixture.admin(), folder)) {
+            alice.at(upgraded.address())
+                    .await(
+                            "/positions?asset=P",
+                            answer -> "2 -1 -3 -"
+                                    .equals(Watcher.fields(
+                                            answer.ok().get("positions"), "fees funding netProfit costsSince")));
+            assertAnswersAsTheSteadyOne(upgraded, folder, "continuing from its snapshot");
         }
     }
 

@@ -226,7 +226,7 @@ final class MarketFromStateTest {
             saved.save(server.market);
             ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
             assertEquals(
-                    8_289_103_994_927_871_752L,
+                    -2_135_297_178_635_256_857L,
                     bytes.getLong(Long.BYTES),
                     "the tables have changed: SavedMarket must still read the files of every release");
 
@@ -344,6 +344,7 @@ final class MarketFromStateTest {
                 StreamServer late = new StreamServer(day, fromFeed(day), SocketLimits.DEFAULT)) {
             long first = late.market.seq();
             assertEquals(present(whole), present(late));
+            assertEquals(4, late.get("/positions").findValues("costsSince").size());
             assertEquals(
                     whole.get("/assets/ELM").get("last"),
                     late.get("/assets/ELM").get("last"));
@@ -397,7 +398,10 @@ final class MarketFromStateTest {
         server.market
                 .openOrders(1, 0, Integer.MAX_VALUE, order -> true)
                 .forEach(order -> answers.add(fills(server.market, order)));
-        return answers;
+        // What positions have paid belongs to the past.
+        return answers.stream()
+                .map(answer -> answer.replaceAll(",\"(fees|lossSharing|netProfit|costsSince)\":\"[^\"]*\"", ""))
+                .toList();
     }
 
     private HistoryStore store(EngineDay day, MarketState market, Duration keep, long oldestSeq) {

@@ -92,7 +92,7 @@ final class MoneyTest extends MoneyFixture {
         admin("index", "{'price':99}");
         admin("funding", "{'rate':'-0.001'}");
         assertEquals("99 -0.001 -0.05", anybody.get(asset).text("index", "funding/rate", "funding/fundingPerLot"));
-        assertEquals("GIVEN, FUNDING", list(anybody, asset + "/data/marks", "marks", "kind"));
+        assertEquals("GIVEN, PRE_FUNDING, FUNDING", list(anybody, asset + "/data/marks", "marks", "kind"));
         assertEquals("FUNDING", list(anybody, asset + "/data/funding", "marks", "kind"));
 
         assertEquals("409 EMPTY_BOOK", ann.post(asset + CLOSE, "{}").error());

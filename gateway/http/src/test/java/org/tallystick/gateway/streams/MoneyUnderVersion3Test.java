@@ -27,6 +27,16 @@ final class MoneyUnderVersion3Test extends MoneyFixture {
     }
 
     @Test
+    void shouldSeparateFundingAndReportAnExpiry() {
+        openDerivative("'kind':'perpetual'", 10_000);
+        annBuys(100, 98).ok();
+        admin("funding", "{'rate':'0.0001'}");
+        admin("final", "{'price':101}");
+        assertEquals("300.00 -1.00 299.00", positions(ann, "realizedProfit funding netProfit"));
+        assertEquals("EXPIRY 101 100", list(ann, "/margin/events", "events", "event price qty"));
+    }
+
+    @Test
     void shouldTellACloseOutOnlyToItsOwnerAndAgainAfterARestart() {
         openDerivative("'kind':'future'", 100);
         final Watcher own = watch(annName, POSITIONS, "margin");
