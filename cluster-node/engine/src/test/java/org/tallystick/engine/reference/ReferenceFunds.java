@@ -217,10 +217,27 @@ record ReferenceFunds(ReferenceMarket market) {
                 RejectReason.STALE_PRICE);
     }
 
+    private boolean isExitStoppedByBand(ReferenceOrder order, long bestPrice) {
+        ReferenceProtection.Range bands = market.instrumentOf(order).protection.bands(bestPrice, 1);
+        return market.isFair()
+                && order.isReduceOnly()
+                && order.request.isStop()
+                && !order.request.isIocOrFok()
+                && bands != null
+                && (order.isBuy() ? bestPrice > bands.upper() : bestPrice < bands.lower());
+    }
+
     private void takeWorstLimit(ReferenceOrder order, long bestPrice, List<ReferenceOrder> others) {
         ReferenceOrder trial = order.copy();
         trial.price = bestPrice;
-        checkMoney(trial, others);
+        try {
+            checkMoney(trial, others);
+        } catch (ReferenceChecks.FailedCheck e) {
+            if (isExitStoppedByBand(order, bestPrice)) {
+                return;
+            }
+            throw e;
+        }
         order.price = market.instrumentOf(order).furthestPrice(order.isBuy(), price -> {
             trial.price = price;
             ReferenceMargins margins = marginsWith(trial, others);
