@@ -230,7 +230,9 @@ final class OperatorForm {
             new ChangeRejection(market, command, fields, asset, receipt).throwIfKnown();
         }
         OrderField about = Rejections.fieldOf(reason, null);
-        CommandParameter blamed = about == null || asset == null
+        CommandParameter blamed = about == null
+                        || asset == null
+                        || "rate".equals(receipt.outcome().badField())
                 ? command.definition().parameters().stream()
                         .filter(each ->
                                 each.wire().name().equals(receipt.outcome().badField()))
