@@ -154,7 +154,7 @@ class Client(Reader):
         account: str | int | None = None,
         client_order_id: str | None = None,
     ) -> Order:
-        """Closes a position in a derivative, or `qty` of it, with a market order."""
+        """Closes a position in a derivative, or `qty` of it, with a market order. In an auction, that order waits."""
         fields = {"qty": qty, "worst_price": worst_price, "account": account, "client_order_id": client_order_id}
         return Order.from_json(self.post(f"/assets/{segment(ticker)}/positions/close", **self._named(fields)))
 
@@ -167,7 +167,7 @@ class Client(Reader):
         self._operate(ticker, "index", request_id, price=price)
 
     def set_price_guard(self, ticker: str, max_jump: Number | None, *, request_id: str | None = None) -> None:
-        """Holds an index or mark price that jumps by more than this percent; role market or money. None removes it."""
+        """Holds an external price that jumps by more than this percent; role market or money. None removes it."""
         self._operate(ticker, "priceGuard", request_id, max_jump=max_jump)
 
     def confirm_price(self, ticker: str, price: Number, *, request_id: str | None = None) -> None:
@@ -177,6 +177,25 @@ class Client(Reader):
     def set_budget(self, ticker: str, amount: Number, *, request_id: str | None = None) -> None:
         """Sets what the insurance fund may spend on liquidation orders in a UTC day; role money."""
         self._operate(ticker, "budget", request_id, amount=amount)
+
+    def set_liquidation_fee(self, ticker: str, ppm: int | None, *, request_id: str | None = None) -> None:
+        """Sets the fee on the liquidated value; role money. None is the default of 5,000."""
+        self._operate(ticker, "liquidationFee", request_id, liquidation_fee_ppm=ppm)
+
+    def set_funding_terms(
+        self,
+        ticker: str,
+        *,
+        period_ms: int | None = None,
+        interval_ms: int | None = None,
+        request_id: str | None = None,
+    ) -> None:
+        """Sets the funding period and schedule; role money. None keeps a value. Interval 0 is no schedule."""
+        self._operate(ticker, "fundingTerms", request_id, funding_period_ms=period_ms, funding_interval_ms=interval_ms)
+
+    def set_basis(self, ticker: str, ppm: int, *, max_ppm: int | None = None, request_id: str | None = None) -> None:
+        """Sets how far a future stands above its index; role money. More than 100,000 either way needs `max_ppm`."""
+        self._operate(ticker, "basis", request_id, basis_ppm=ppm, max_basis_ppm=max_ppm)
 
     def set_margin_terms(
         self,

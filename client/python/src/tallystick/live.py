@@ -5,7 +5,6 @@ from __future__ import annotations
 import itertools
 import math
 import time
-from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack
 from datetime import datetime, timezone
@@ -14,7 +13,7 @@ from typing import Any
 
 from .client import Client
 from .errors import Refused
-from .models import Asset, Fill, MarginEvent
+from .live_profit import LiveProfit
 from .nowait import Command, Nowait, raise_mistake, rejection
 from .steps import Step
 
@@ -56,7 +55,7 @@ class _QueuingClient(Client):
 class Live:
     """Has the `client`, `nowait` and `steps` of a `Backtest`, at a real exchange and by your machine's clock.
 
-    The profit and fees of a step count the fills and liquidations since the start, without funding.
+    The profit of a step counts fills, fees, margin events, funding and debts since the start.
     """
 
     def __init__(
@@ -79,12 +78,9 @@ class Live:
             self.nowait = Nowait(self._client.queued.append, self._client._new_id)
             self._fills = parts.enter_context(self.client.watch_fills(shard=shard))
             self._margin_events = parts.enter_context(self.client.watch_margin_events(shard=shard))
+            self._earned = LiveProfit(self.client, currency, shard, self._fills.seq)
             self._parts = parts.pop_all()
         self._end = time.monotonic() + duration
-        self._currency = currency
-        self._assets: dict[int, Asset] = {}
-        self._bought: dict[int, Decimal] = defaultdict(Decimal)
-        self._cash = self._fees = Decimal(0)
 
     @property
     def is_ended(self) -> bool:
@@ -103,14 +99,10 @@ class Live:
         """Sends the commands of `nowait`, and returns the state now."""
         self._client.flush()
         positions = self.client.positions()
-        fills = [fill for some in iter(self._fills.poll, []) for fill in some]
-        events = [event for some in iter(self._margin_events.poll, []) for event in some]
-        self._assets |= {asset.asset_id: asset for asset in self.client.assets()}
-        for fill in fills:
-            self._book(fill, -fill.fee if fill.busted else fill.fee, Decimal(0))
-        for event in events:
-            self._book(event, Decimal(0), event.charge or Decimal(0))
-        held = {asset.ticker: Decimal(0) for asset in self._assets.values()}
+        fills = self._fills._drain()
+        events = self._margin_events._drain()
+        self._earned.update([*fills, *events], positions, min(self._fills.seq, self._margin_events.seq))
+        held = {asset.ticker: Decimal(0) for asset in self._earned.assets.values()}
         for position in positions:
             held[position.ticker] = held.get(position.ticker, 0) + position.qty
         rejections, self._client.rejections = tuple(self._client.rejections), []
@@ -118,21 +110,12 @@ class Live:
         return Step(
             time=datetime.now(timezone.utc),
             rows=0,
-            profit=self._cash + sum(_value(self._assets[key], qty) for key, qty in self._bought.items()),
-            fees=self._fees,
+            profit=self._earned.profit,
+            fees=self._earned.fees,
             fills=tuple(fill for fill in fills if not fill.busted),
             positions=held,
             rejections=rejections,
         )
-
-    def _book(self, change: Fill | MarginEvent, fee: Decimal, charge: Decimal) -> None:
-        asset = self._assets[change.raw["assetID"]]
-        if asset.clearing:
-            self._currency = self._currency or asset.clearing.currency
-        if not asset.clearing or asset.clearing.currency == self._currency:
-            self._bought[asset.asset_id] += change.signed_qty
-            self._cash -= _value(asset, change.signed_qty, change.price) + fee + charge
-            self._fees += fee
 
     def close(self) -> None:
         """Sends the commands of `nowait`, and closes the connections. Orders stay in the market."""
@@ -148,8 +131,3 @@ class Live:
             # Of a step that failed halfway, only the cancels are safe.
             self._client.queued[:] = [each for each in self._client.queued if each.path.startswith("/orders/cancel")]
         self.close()
-
-
-def _value(asset: Asset, qty: Decimal, price: Decimal | None = None) -> Decimal:
-    known = next((each for each in (price, asset.mark, asset.last) if each is not None), 0)
-    return qty * known * (asset.clearing.multiplier if asset.clearing else 1)

@@ -78,6 +78,10 @@ class Clearing(Model):
     tiers: tuple[Tier, ...] = ()
     house_range_ppm: int | None = None
     max_price_age_ms: int | None = None
+    liquidation_fee_ppm: int | None = None
+    funding_period_ms: int | None = None
+    funding_interval_ms: int | None = None
+    basis_ppm: int | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -105,6 +109,9 @@ class Asset(Model):
     held_kind: str | None = None
     max_jump: Decimal | None = None
     budget: Decimal | None = None
+    next_funding_time: datetime | None = None
+    next_funding_rate: Decimal | None = None
+    """What longs pay then, as a fraction of their value, if prices and phase stay as they are."""
 
     def round_price(self, price: Number, rounding: str = ROUND_HALF_EVEN) -> Decimal:
         """Returns a multiple of the tick, by default the nearest."""
@@ -201,11 +208,16 @@ class Balance(Model):
     hold: Decimal
     margin: Decimal
     available: Decimal
+    debt: Decimal = Decimal(0)
+    """An unpaid loss. The exchange takes it from whatever becomes available."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class Position(Model):
-    """`qty` is negative if short. Profits are before fees. Only a derivative has the fields from `currency` on."""
+    """`qty` is negative if short. Only a derivative has the fields from `currency` on.
+
+    Only `net_profit` includes `fees`, `funding` and `loss_sharing`. Funding that was received is positive.
+    """
 
     account_id: int
     ticker: str
@@ -219,6 +231,10 @@ class Position(Model):
     initial_margin: Decimal | None = None
     maintenance_margin: Decimal | None = None
     liquidation_price: Decimal | None = None
+    fees: Decimal | None = None
+    funding: Decimal | None = None
+    loss_sharing: Decimal | None = None
+    net_profit: Decimal | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -244,9 +260,10 @@ class Mark(Model):
 
 @dataclass(frozen=True, kw_only=True)
 class MarginEvent(Model):
-    """A CLOSE_OUT (liquidation), DELEVERAGING, MARGIN_CALL, HAIRCUT or LOSS_UNPAID.
+    """A CLOSE_OUT (liquidation), DELEVERAGING, EXPIRY (also by delisting), MARGIN_CALL, HAIRCUT or LOSS_UNPAID.
 
-    The first two close `qty` of a position without a fill, and leave `remaining_qty`. Both are negative for a short.
+    The first three close `qty` of a position without a fill, and leave `remaining_qty`. Both are negative for a short.
+    A liquidation costs its `charge` less its `refund`.
     """
 
     time: datetime
@@ -266,6 +283,7 @@ class MarginEvent(Model):
     orders: int | None = None
     due: Decimal | None = None
     paid: Decimal | None = None
+    refund: Decimal | None = None
 
     @property
     def signed_qty(self) -> Decimal:

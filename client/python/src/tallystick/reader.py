@@ -175,7 +175,7 @@ class Reader:
         end: Time | None = None,
         last: int | None = None,
     ) -> Rows[MarginEvent]:
-        """Liquidations, deleveraging, margin calls, haircuts and unpaid losses of your accounts."""
+        """Liquidations, deleveraging, expiries, margin calls, haircuts and unpaid losses of your accounts."""
         return self._past(MarginEvent, "/margin/events", "events", start, end, last, asset=ticker, account=account)
 
     def _past(

@@ -13,6 +13,8 @@ from .models import M
 from .subscription import Subscription
 
 _BUSTS_IN_SNAPSHOT = 50
+_CONNECT_SECONDS = 5
+_POLL_SECONDS = 0.01
 
 Items = list[dict[str, Any]]
 
@@ -46,6 +48,16 @@ class Stream(Generic[M]):
         items = [self._kind.from_json(item) for item in self._pending]
         self._pending.clear()
         return items
+
+    def _drain(self) -> list[M]:
+        """Returns all that has arrived. It waits for a connection, whose handshake would else take several calls."""
+        items: list[M] = []
+        deadline = time.monotonic() + _CONNECT_SECONDS
+        while True:
+            some = self.poll(0 if self._subscription.is_live else _POLL_SECONDS)
+            items += some
+            if not some and (self._subscription.is_live or time.monotonic() >= deadline):
+                return items
 
     def __iter__(self) -> Iterator[M]:
         while self._await_items(None):

@@ -81,9 +81,7 @@ final class BacktestSteps {
         reply.text(earnings.profit().toPlainString())
                 .text(earnings.fees().toPlainString())
                 .begin('{');
-        for (AccountPosition position : positions) {
-            reply.name(position.book().symbol()).text(position.quantity().toPlainString());
-        }
+        writeQuantities(positions);
         reply.end('}').begin('[');
         for (String each : news) {
             reply.json(each);
@@ -98,6 +96,20 @@ final class BacktestSteps {
         write("deleveragings", statement.deleveragings(), each -> rows.describe(each, account.id()));
         reply.end('}');
         writeStatistics(isResult);
+    }
+
+    /** A delisted instrument is flat, as at a gateway. It comes first, because another may have taken its symbol. */
+    private void writeQuantities(List<AccountPosition> positions) {
+        for (AccountPosition position : positions) {
+            if (position.book().isDelisted()) {
+                reply.name(position.book().symbol()).text("0");
+            }
+        }
+        for (AccountPosition position : positions) {
+            if (!position.book().isDelisted()) {
+                reply.name(position.book().symbol()).text(position.quantity().toPlainString());
+            }
+        }
     }
 
     private <T> void write(String field, List<T> items, Function<T, String[]> description) {
