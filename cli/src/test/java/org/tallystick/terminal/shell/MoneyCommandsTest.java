@@ -487,6 +487,19 @@ final class MoneyCommandsTest {
     }
 
     @Test
+    void shouldConfirmAFinalPriceWhileAPriceFeedRuns() throws IOException {
+        seat.type("instrument add YAM --future --quote EUR --tick 1 --margin 10/5 --index 100 --protect")
+                .done();
+        Path file = Files.writeString(files.resolve("prices.csv"), "YAM,101\n".repeat(500));
+        CompletableFuture<Typed> feed =
+                CompletableFuture.supplyAsync(() -> seat.alone("money feed " + file), task -> new Thread(task).start());
+        Polling.await(() -> "101".equals(seat.type("money guard YAM 10 --json").text("/clearing/index")));
+        seat.type("money final YAM 50 --confirm", "instrument show YAM --json")
+                .says("\"mark\":\"50\"", "\"expired\":true");
+        feed.join().fails(FAILED, "line 500:");
+    }
+
+    @Test
     void shouldShowADebtAndRejectTheBustOfItsTrade() {
         fund("DAN", "200");
         addPerpetual("JAM");

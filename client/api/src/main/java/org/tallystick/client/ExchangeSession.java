@@ -178,7 +178,7 @@ public final class ExchangeSession extends ExchangeCommands {
     /**
      * Applies the rule of {@link SessionConfig#maxAge} to one message of any kind, until the next call.
      *
-     * @param clientSeq of a message that was just sent
+     * @param clientSeq of the message
      * @param age       from which it is given up rather than sent again
      */
     @InternalApi

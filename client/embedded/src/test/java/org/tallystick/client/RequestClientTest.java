@@ -207,6 +207,18 @@ class RequestClientTest {
     }
 
     @Test
+    void shouldGiveUpOnlyTheLostCommandThatHasAMaximumAge() {
+        open();
+        session.giveUpAfter(session.nextClientSeq(), Duration.ZERO);
+        CompletableFuture<RequestOutcome> halt = client.submit(() -> session.tradingPhase(ABC, TradingPhase.HALTED));
+        CompletableFuture<RequestOutcome> order = client.submit(() -> buy(1, 100));
+        venue.exchange.dropIngress(client::work);
+
+        assertEquals(Status.GIVEN_UP, await(halt).status());
+        assertEquals(List.of(ExecType.NEW), execTypes(await(order)));
+    }
+
+    @Test
     void shouldNotKnowTheOutcomeWhereAllItsReportsAreLost() {
         open(1, 4096, 2, CONFIG);
         List<CompletableFuture<RequestOutcome>> orders = new ArrayList<>();
