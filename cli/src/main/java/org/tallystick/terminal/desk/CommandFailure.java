@@ -58,7 +58,7 @@ public final class CommandFailure extends RuntimeException {
     }
 
     /** The same failure in other words. */
-    CommandFailure saying(String message) {
+    public CommandFailure saying(String message) {
         CommandFailure other = new CommandFailure(code, exitCode, message);
         other.refusal = refusal;
         other.remedy = remedy;

@@ -33,6 +33,10 @@ public final class DeskDirectory {
     private final TerminalSession desk;
     private final NameDirectory names = new NameDirectory();
     private final Map<Integer, ClearedInstrument> cleared = new HashMap<>();
+
+    /** Those that commands have named. The reports of a delisting arrive when no list has the instrument any more. */
+    private final Map<Integer, Tradable> used = new HashMap<>();
+
     private Participant self;
 
     DeskDirectory(TerminalSession desk) {
@@ -53,7 +57,9 @@ public final class DeskDirectory {
     }
 
     public Tradable instrument(String symbol) {
-        return named(instruments(), Tradable::symbol, symbol, "instrument", RejectReason.UNKNOWN_INSTRUMENT);
+        Tradable found = named(instruments(), Tradable::symbol, symbol, "instrument", RejectReason.UNKNOWN_INSTRUMENT);
+        used.put(found.id(), found);
+        return found;
     }
 
     /** A refused order may name an instrument that does not exist: that one has its number and no decimals. */
@@ -61,7 +67,8 @@ public final class DeskDirectory {
         if (names.instruments().get(id) == null) {
             instruments();
         }
-        return Objects.requireNonNullElse(names.instruments().get(id), Tradable.named(id, "instrument:" + id));
+        return Objects.requireNonNullElse(
+                names.instruments().get(id), used.getOrDefault(id, Tradable.named(id, "instrument:" + id)));
     }
 
     /** By symbol; none under older rules. */

@@ -117,9 +117,7 @@ public final class Desks implements AutoCloseable {
             } else if (report instanceof TradeBustReportDecoder bust) {
                 lines.add(new BustNotice(desk, bust).line());
             } else if (report instanceof LiquidationNotice news) {
-                lines.add(news.line(
-                        desk.directory().account(news.closed().accountId()).label(),
-                        desk.directory().cleared(news.closed().instrumentId())));
+                lines.add(news.line(desk.directory()));
             }
         }
         return lines;

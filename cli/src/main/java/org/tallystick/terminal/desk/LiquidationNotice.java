@@ -7,6 +7,8 @@ import org.agrona.DirectBuffer;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.clearing.Liquidation;
+import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.events.ClosedOutDecoder;
@@ -49,15 +51,31 @@ public record LiquidationNotice(Liquidation closed, long mark, ExactNumber colla
 
     /** {@code account CY: 7 of long 10 GOLD liquidated at 94, 3 left (charge 7.00 USD)}. */
     public String line(String account, ClearedInstrument instrument) {
+        Contract.Units units = instrument.contract().units();
+        return line(account, instrument.symbol(), units.priceDecimals(), units.qtyDecimals()) + " ("
+                + details(instrument.quote()) + ")";
+    }
+
+    /** Of a session's report, whose instrument may have been delisted. */
+    String line(DeskDirectory directory) {
+        String account = directory.account(closed.accountId()).label();
+        ClearedInstrument listed = directory.cleared(closed.instrumentId());
+        if (listed != null) {
+            return line(account, listed);
+        }
+        Tradable was = directory.instrument(closed.instrumentId());
+        return line(account, was.symbol(), was.priceDecimals(), was.qtyDecimals()) + " (delisted)";
+    }
+
+    private String line(String account, String symbol, int priceDecimals, int qtyDecimals) {
         boolean isPart = closed.position().signum() != 0;
-        return "account " + account + ": " + (isPart ? size(instrument, closed.change()) + " of " : "")
-                + (before().signum() > 0 ? "long " : "short ") + size(instrument, before()) + " " + instrument.symbol()
+        return "account " + account + ": " + (isPart ? size(closed.change(), qtyDecimals) + " of " : "")
+                + (before().signum() > 0 ? "long " : "short ") + size(before(), qtyDecimals) + " " + symbol
                 + (closed.isDeleveraging()
                         ? " deleveraged at "
                         : closed.isExpiry() ? " expired at " : " liquidated at ")
-                + instrument.price(closed.price()).toPlainString()
-                + (isPart ? ", " + size(instrument, closed.position()) + " left" : "") + " ("
-                + details(instrument.quote()) + ")";
+                + BigDecimal.valueOf(closed.price(), priceDecimals).toPlainString()
+                + (isPart ? ", " + size(closed.position(), qtyDecimals) + " left" : "");
     }
 
     private String details(Asset quote) {
@@ -93,8 +111,8 @@ public record LiquidationNotice(Liquidation closed, long mark, ExactNumber colla
         return closed.position().subtract(closed.change());
     }
 
-    private static String size(ClearedInstrument instrument, BigInteger units) {
-        return quantity(instrument, units).abs().toPlainString();
+    private static String size(BigInteger units, int decimals) {
+        return new BigDecimal(units, decimals).abs().toPlainString();
     }
 
     private static BigDecimal quantity(ClearedInstrument instrument, BigInteger units) {

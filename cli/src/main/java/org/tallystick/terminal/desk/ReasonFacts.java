@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.schema.Reasons;
 import org.tallystick.codecs.types.RejectReason;
 
@@ -46,7 +47,9 @@ public final class ReasonFacts {
             return "The exchange follows version " + facts.getOrDefault("genesis.rulesVersion", "1")
                     + " of the rules, and this needs version " + neededRules + ". See 'tally cluster upgrade --help'.";
         }
-        return Reasons.of(event, reason.name()).text(facts::get);
+        String version = facts.get("genesis.rulesVersion");
+        Rules rules = version == null ? Rules.NEWEST : new Rules(Integer.parseInt(version));
+        return Reasons.of(event, reason.name(), rules).text(facts::get);
     }
 
     /** Ends the command if the exchange refused its request. */

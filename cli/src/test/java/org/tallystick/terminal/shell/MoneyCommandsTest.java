@@ -252,6 +252,7 @@ final class MoneyCommandsTest {
         assertNull(seat.type("account statement --as ANN --asset ETH --json").text("/liquidations/0/charge"));
 
         seat.type("instrument delist RICE --price 94").done();
+        Polling.await(() -> news.stream().anyMatch(each -> each.contains("long 3 RICE expired at 94")));
         seat.type("account statement --as ANN").says("7 of long 10 RICE liquidated");
     }
 
