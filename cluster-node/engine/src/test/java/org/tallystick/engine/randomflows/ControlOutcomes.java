@@ -20,6 +20,7 @@ final class ControlOutcomes {
             "transferKind",
             "markKind",
             "positionCause",
+            "debtCause",
             "ledgerAccount");
 
     /** A message, and the values of its telling field. */

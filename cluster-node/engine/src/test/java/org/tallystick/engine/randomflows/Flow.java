@@ -34,26 +34,6 @@ public record Flow(MarketTerms terms, boolean wholeEngine, List<Request> request
         return (terms.rulesVersion() == 3 ? underNewestRules() : this).with(others);
     }
 
-    /** The same with the newest rules in place of version 4, also in its upgrades. */
-    Flow skippingVersion4() {
-        List<Request> others = new ArrayList<>(requests);
-        Collections.replaceAll(others, new Request.Upgrade(4), new Request.Upgrade(MessageLimits.MAX_RULES_VERSION));
-        return (terms.rulesVersion() == 4 ? underNewestRules() : this).with(others);
-    }
-
-    /** The same with an upgrade to the newest rules, so many percent of the way through what it does under version 4. */
-    Flow upgradingAt(int percent) {
-        int first = requests.indexOf(new Request.Upgrade(4)) + 1;
-        if (first == 0 && terms.rulesVersion() != 4) {
-            return this;
-        }
-        List<Request> others = new ArrayList<>(requests);
-        others.add(
-                first + (requests.size() - first) * percent / 100,
-                new Request.Upgrade(MessageLimits.MAX_RULES_VERSION));
-        return with(others);
-    }
-
     /** As a reader would write it down. */
     String readable() {
         return terms

@@ -56,6 +56,9 @@ public final class FlowMaker {
     /** Null where the flow never comes to version 4 of the rules. */
     private final SolvencyMaker solvency;
 
+    /** The same for version 5. */
+    private final FairnessMaker fairness;
+
     private final boolean changesVenue;
 
     /** Null where the flow has no money. */
@@ -71,6 +74,10 @@ public final class FlowMaker {
     }
 
     private FlowMaker(long seed, boolean wholeEngine, Content content) {
+        this(seed, wholeEngine, content, false);
+    }
+
+    private FlowMaker(long seed, boolean wholeEngine, Content content, boolean isFair) {
         boolean controlled = content != Content.ORDERS;
         boolean hasCover = content.compareTo(Content.COVER) >= 0;
         changesVenue = content == Content.CHANGES;
@@ -82,14 +89,16 @@ public final class FlowMaker {
         auctions = dice.percent(hasMoney ? 10 : 22);
         timerWeight = dice.percent(50) ? 30 : 100;
         contracts = hasMoney ? new ContractMaker(dice, orders, hasCover && dice.percent(6)) : null;
-        terms = hasMoney ? cleared(terms(), hasCover) : controlled ? controlled(terms()) : terms();
+        int coverVersion = isFair && dice.percent(55) ? 5 : 4;
+        terms = hasMoney ? cleared(terms(), hasCover, coverVersion) : controlled ? controlled(terms()) : terms();
         initial = terms.with(terms.listings().stream()
                 .filter(each -> !hasMoney || !contracts.contracts.containsKey(each.id()))
                 .toList());
         shadow = Comparison.reference(new Flow(initial, wholeEngine, List.of()));
         money = hasMoney ? new MoneyMaker(dice, orders, terms, contracts, shadow) : null;
         controls = controlled ? new ControlMaker(dice, orders, terms, shadow) : null;
-        solvency = hasCover ? new SolvencyMaker(dice, orders, terms, contracts, shadow, money) : null;
+        solvency = hasCover ? new SolvencyMaker(dice, orders, terms, contracts, shadow, money, coverVersion) : null;
+        fairness = isFair ? new FairnessMaker(dice, orders, terms, contracts, shadow, money) : null;
     }
 
     /** The flow of a seed. */
@@ -119,6 +128,13 @@ public final class FlowMaker {
         return withClosingLists(new FlowMaker(Long.reverseBytes(seed), true, Content.CHANGES), requests);
     }
 
+    /** Either of these with what version 5 has added. It begins under that version, or upgrades from version 3 or 4. */
+    public static Flow makeFair(long seed, int requests, boolean changesVenue) {
+        return withClosingLists(
+                new FlowMaker(~Long.reverseBytes(seed), true, changesVenue ? Content.CHANGES : Content.COVER, true),
+                requests);
+    }
+
     private static Flow withClosingLists(FlowMaker maker, int requests) {
         List<Request> made =
                 new ArrayList<>(maker.requests(requests - MoneyMaker.closing().size()));
@@ -127,7 +143,7 @@ public final class FlowMaker {
     }
 
     /** The first instrument is cleared, and most others. */
-    private MarketTerms cleared(MarketTerms plain, boolean hasCover) {
+    private MarketTerms cleared(MarketTerms plain, boolean hasCover, int coverVersion) {
         orders.lowestTick = dice.oneOf(hasCover ? List.of(1, 5, 15, 40, 60, 150) : List.of(1, 1, 5, 15, 60));
         List<MarketTerms.Listing> listings = new ArrayList<>();
         for (MarketTerms.Listing each : plain.listings()) {
@@ -137,7 +153,7 @@ public final class FlowMaker {
                 listings,
                 contracts.isCrowded ? 12 : dice.between(2, 6),
                 plain.shard(),
-                hasCover && dice.percent(changesVenue ? 85 : 55) ? 4 : 3,
+                hasCover && dice.percent(changesVenue ? 85 : 55) ? coverVersion : 3,
                 plain.flowClock(),
                 plain.maxOpenOrders(),
                 plain.maxAuctionOrders(),
@@ -205,6 +221,10 @@ public final class FlowMaker {
         Runnable changes = solvency == null ? () -> {} : changes(requests);
         while (requests.size() < count) {
             changes.run();
+            if (fairness != null && dice.percent(changesVenue ? 4 : 10)) {
+                fairness.act(100 * requests.size() / count, request -> add(requests, request));
+                continue;
+            }
             if (solvency != null && dice.percent(10)) {
                 solvency.act(100 * requests.size() / count, request -> add(requests, request));
                 continue;

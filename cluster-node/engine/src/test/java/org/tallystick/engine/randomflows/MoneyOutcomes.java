@@ -34,6 +34,15 @@ final class MoneyOutcomes {
             PriceGuardRequest UNSUPPORTED NOT_AUTHORIZED
             MarginTermsRequest UNSUPPORTED BAD_TIERS BAD_VALUE NOT_AUTHORIZED
             LiquidationBudgetRequest UNSUPPORTED BAD_VALUE NOT_AUTHORIZED
+            LiquidationFeeRequest UNSUPPORTED BAD_VALUE NOT_AUTHORIZED
+            FundingTermsRequest UNSUPPORTED BAD_VALUE NOT_AUTHORIZED
+            BasisRequest UNSUPPORTED BAD_VALUE NOT_AUTHORIZED
+            FinalPriceRequest PRICE_JUMP
+            DelistRequest PRICE_JUMP
+            FundingRequest PRICE_JUMP
+            WithdrawalRequest STALE_PRICE
+            TransferRequest STALE_PRICE
+            TradeBustRequest LOSS_UNPAID STALE_PRICE
             LimitRequest UNSUPPORTED
             FeeRatesRequest UNKNOWN_PARTICIPANT BAD_VALUE
             TradeBustRequest EXPIRED UNSUPPORTED BOUND_REACHED INSUFFICIENT_FUNDS
@@ -43,10 +52,11 @@ final class MoneyOutcomes {
     private static final String REASONS = """
             cancelled INSUFFICIENT_FUNDS CLOSE_OUT NOT_REDUCING POSITION_BOUND FINAL_PRICE
             cancelled DELEVERAGED STALE_PRICE POSITION_LIMIT
-            restated POSITION_REDUCED
+            restated POSITION_REDUCED PRICE_BAND AMENDED
             refusal POSITION
             ListedLimit POSITION
-            LiquidationReport CLOSE_OUT DELEVERAGING
+            LiquidationReport CLOSE_OUT DELEVERAGING EXPIRY
+            DebtChanged UNPAID REPAID WRITTEN_OFF
             ListedBalance CASH FEES COMMON_POOL POOL""";
 
     private MoneyOutcomes() {}
@@ -68,6 +78,9 @@ final class MoneyOutcomes {
                 "PriceGuardSet",
                 "LiquidationBudgetSet",
                 "MarginCalled",
+                "SettlementTermsSet",
+                "FundingForecast",
+                "PositionExpired",
                 "ListedAsset",
                 "ListedClearing",
                 "ListedPosition",

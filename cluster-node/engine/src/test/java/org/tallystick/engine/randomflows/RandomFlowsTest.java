@@ -110,22 +110,16 @@ class RandomFlowsTest {
         }
     }
 
+    /** A fifth stay under version 3, and a third of the others under version 4. */
     private static Flow withMoney(long seed) {
-        if (ALL_WITH_CHANGES || seed % 5 == 1) {
-            return fromVersion4(FlowMaker.makeWithChanges(seed, REQUESTS), seed);
+        boolean changesVenue = ALL_WITH_CHANGES || seed % 5 == 1;
+        if (!changesVenue && seed % 5 == 0) {
+            return FlowMaker.makeWithMoney(seed, REQUESTS);
         }
-        return seed % 5 == 0
-                ? FlowMaker.makeWithMoney(seed, REQUESTS)
-                : fromVersion4(FlowMaker.makeWithCover(seed, REQUESTS), seed);
-    }
-
-    /** A third each stay under version 4, are upgraded from it, and skip it. */
-    private static Flow fromVersion4(Flow flow, long seed) {
-        return switch (Math.floorMod(seed, 3)) {
-            case 0 -> flow;
-            case 1 -> flow.upgradingAt(Math.floorMod(seed, 61));
-            default -> flow.skippingVersion4();
-        };
+        if (seed % 3 != 0) {
+            return FlowMaker.makeFair(seed, REQUESTS, changesVenue);
+        }
+        return changesVenue ? FlowMaker.makeWithChanges(seed, REQUESTS) : FlowMaker.makeWithCover(seed, REQUESTS);
     }
 
     private static Flow withoutMoney(long seed) {

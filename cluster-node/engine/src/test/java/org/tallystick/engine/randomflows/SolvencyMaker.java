@@ -1,12 +1,10 @@
 package org.tallystick.engine.randomflows;
 
-import java.math.BigInteger;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.OrdType;
-import org.tallystick.codecs.types.PayoutSource;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
@@ -15,33 +13,19 @@ import org.tallystick.engine.reference.Fields;
 import org.tallystick.engine.reference.MarketTerms;
 import org.tallystick.engine.reference.ReferenceExchange;
 import org.tallystick.engine.reference.Request;
-import org.tallystick.engine.reference.StatedLink;
 import org.tallystick.engine.reference.StatedTerm;
 import org.tallystick.engine.reference.StatedTerms;
-import org.tallystick.engine.reference.VenueAccess;
 
 /**
- * Makes the commands that version 4 of the rules has added, the upgrade to it, and the situations that its rules are for. Each
- * request is sent before the next is made, so that it can build on what happened.
+ * Makes the commands that version 4 of the rules has added, the upgrade to it, and the situations that its rules are for.
  */
-final class SolvencyMaker {
-    private final Dice dice;
-    private final OrderMaker orders;
-    private final MarketTerms terms;
-    private final ContractMaker contracts;
-    private final ReferenceExchange shadow;
-    private final MoneyMaker money;
+final class SolvencyMaker extends SituationMaker {
+
     private final LimitMaker limits;
     private final int upgradePercent;
+    private final int upgradeVersion;
     private final int guardWeight;
     private final int limitWeight;
-
-    /** Above the names of all other orders. */
-    private long lastName = 1_000;
-
-    private Consumer<Request> flow;
-    private MarketTerms.Listing listing;
-    private int traderSession;
 
     SolvencyMaker(
             Dice dice,
@@ -49,13 +33,10 @@ final class SolvencyMaker {
             MarketTerms terms,
             ContractMaker contracts,
             ReferenceExchange shadow,
-            MoneyMaker money) {
-        this.dice = dice;
-        this.orders = orders;
-        this.terms = terms;
-        this.contracts = contracts;
-        this.shadow = shadow;
-        this.money = money;
+            MoneyMaker money,
+            int upgradeVersion) {
+        super(dice, orders, terms, contracts, shadow, money, 1_000);
+        this.upgradeVersion = upgradeVersion;
         limits = new LimitMaker(dice, orders, terms);
         upgradePercent = dice.between(20, 70);
         guardWeight = dice.percent(35) ? 12 : 0;
@@ -64,13 +45,7 @@ final class SolvencyMaker {
 
     /** Adds some requests to a flow of which so many percent are made. */
     void act(int percentMade, Consumer<Request> to) {
-        flow = to;
-        traderSession = dice.percent(30) ? VenueAccess.SESSIONS : VenueAccess.TRADER;
-        List<MarketTerms.Listing> derivatives = terms.listings().stream()
-                .filter(each -> money.isDerivative(each.id()))
-                .toList();
-        listing = dice.oneOf(derivatives.isEmpty() || dice.percent(10) ? terms.listings() : derivatives);
-        boolean hasMark = shadow.mark(listing.id()) != null && mark() < Long.MAX_VALUE / 4;
+        boolean hasMark = begin(to);
         if (shadow.rulesVersion() < 4) {
             if (percentMade >= upgradePercent) {
                 upgrade(hasMark);
@@ -100,7 +75,7 @@ final class SolvencyMaker {
             }
         }
         restoreSometimes();
-        flow.accept(new Request.Upgrade(4));
+        flow.accept(new Request.Upgrade(upgradeVersion));
         restoreSometimes();
     }
 
@@ -122,22 +97,11 @@ final class SolvencyMaker {
         }
     }
 
-    private void reopen() {
-        beginCall();
-        send(about("AuctionEndRequest"));
-    }
-
     private void askTooEarly() {
         switch (dice.between(0, 2)) {
             case 0 -> setBudget();
             case 1 -> send(limits.position(listing));
             default -> flow.accept(stop(money.account(), Side.BUY, orders.price(listing), listing.minQty()));
-        }
-    }
-
-    private void restoreSometimes() {
-        if (dice.percent(25)) {
-            flow.accept(new Request.Restore(dice.next()));
         }
     }
 
@@ -183,58 +147,6 @@ final class SolvencyMaker {
             send(about("PriceConfirmationRequest")
                     .with("price", held + dice.between(-2, 2) * listing.tick() + dice.weighted(90, 10)));
         }
-    }
-
-    private void setGuard() {
-        List<Integer> jumps = List.of(1, 25_000, 100_000, 333_333, 1_000_000);
-        sendRare(about("PriceGuardRequest").with("maxJump", dice.percent(20) ? null : dice.oneOf(jumps)));
-    }
-
-    /** A rare command comes more often from somebody who may not give it. */
-    private void sendRare(Fields command) {
-        flow.accept(new Request.Command(dice.percent(8) ? traderSession : VenueAccess.OPERATOR, command));
-    }
-
-    private void setBudget() {
-        send(about("LiquidationBudgetRequest")
-                .with(
-                        "amount",
-                        dice.percent(15)
-                                ? dice.oneOf(List.of(-1L, 0L, Long.MAX_VALUE))
-                                : money.amount(asset()).shiftRight(dice.between(0, 6))));
-    }
-
-    /** The mark price reaches or passes a liquidation price, and the liquidation order may find a match there. */
-    private void liquidate(int account) {
-        flow.accept(money.withdrawAll(asset(), account));
-        Long price = shadow.liquidationPrice(account, listing.id());
-        if (price == null || price > Long.MAX_VALUE / 4) {
-            return;
-        }
-        long worse = -position(account).signum() * listing.tick();
-        if (dice.percent(60)) {
-            if (shadow.rulesVersion() >= 4 && dice.percent(50)) {
-                setBudget();
-                send(Fields.of("InsuranceRequest").with("instrumentId", asset()).with("amount", money.amount(asset())));
-            }
-            flow.accept(limit(
-                    funded(other(account)),
-                    opposite(closing(account)),
-                    price + dice.between(0, 12) * worse,
-                    part(account)));
-        }
-        send(about("MarkRequest").with("price", price + dice.weighted(70, 10, 10, 10) * worse));
-        if (dice.percent(25)) {
-            send(about("PayoutRequest").with("source", PayoutSource.POOL).with("amount", money.amount(asset())));
-        }
-    }
-
-    private void clearBook() {
-        send(about("MassCancelRequest").with("allParticipants", 1));
-    }
-
-    private void beginCall() {
-        flow.accept(new Request.ChangePhase(listing.id(), TradingPhase.OPENING_AUCTION));
     }
 
     /** An account offers its position at a loss that takes the margin of its other order. */
@@ -322,23 +234,6 @@ final class SolvencyMaker {
         return order.flagged(dice.percent(80) ? Request.New.REDUCE_ONLY : 0);
     }
 
-    private Request.New linked(Request.New first) {
-        return first.with(first.terms()
-                .with(StatedTerm.CONTINGENCY_TYPE, dice.percent(50) ? null : StatedLink.ONE_REDUCES_OTHER.value()));
-    }
-
-    /** Its entry is at the mark price, and its legs are reduce-only. */
-    private Request bracket(int account, Side side) {
-        long profit = (side == Side.BUY ? 1 : -1) * listing.tick();
-        long quantity = dice.between(1, 4) * listing.minQty();
-        return new Request.Linked(List.of(
-                linked(limit(account, side, mark(), quantity)),
-                limit(account, opposite(side), mark() + dice.between(1, 2) * profit, quantity)
-                        .flagged(Request.New.REDUCE_ONLY),
-                stop(account, opposite(side), mark() - dice.between(1, 3) * profit, quantity)
-                        .flagged(Request.New.REDUCE_ONLY)));
-    }
-
     /** A bracket's entry trades in part, and another order closes the position. */
     private void closeBracket() {
         int account = funded(money.account());
@@ -382,117 +277,5 @@ final class SolvencyMaker {
         flow.accept(order(account, side, OrdType.MARKET, TimeInForce.IOC, part(account))
                 .flagged(Request.New.REDUCE_ONLY));
         send(about("MassCancelRequest").with("accountId", account));
-    }
-
-    /** Mostly an account with a position. */
-    private int holder() {
-        if (money.holders(listing).isEmpty() || dice.percent(20)) {
-            int buyer = funded(money.account());
-            long quantity = orders.quantity(listing);
-            flow.accept(limit(buyer, Side.BUY, mark(), quantity));
-            flow.accept(limit(funded(other(buyer)), Side.SELL, mark(), quantity));
-        }
-        return money.holders(listing).isEmpty() ? money.account() : dice.oneOf(money.holders(listing));
-    }
-
-    private int funded(int account) {
-        BigInteger amount = money.amount(asset());
-        if (shadow.available(account, asset()).compareTo(amount) < 0) {
-            send(MoneyMaker.payment("DepositRequest", asset(), account, amount));
-        }
-        return account;
-    }
-
-    private int other(int account) {
-        return (account + dice.between(0, terms.accounts() - 2)) % terms.accounts() + 1;
-    }
-
-    private BigInteger position(int account) {
-        return shadow.position(account, listing.id());
-    }
-
-    private long whole(int account) {
-        return Math.max(
-                listing.minQty(),
-                position(account)
-                        .abs()
-                        .min(BigInteger.valueOf(listing.maxQty()))
-                        .longValue());
-    }
-
-    /** The whole position, or some of it. */
-    private long part(int account) {
-        long whole = whole(account);
-        return dice.percent(50)
-                ? whole
-                : dice.between(listing.minQty() / listing.lot(), whole / listing.lot()) * listing.lot();
-    }
-
-    private Side closing(int account) {
-        return position(account).signum() > 0 ? Side.SELL : Side.BUY;
-    }
-
-    private static Side opposite(Side side) {
-        return side == Side.BUY ? Side.SELL : Side.BUY;
-    }
-
-    private Request.New limit(int account, Side side, long price, long quantity) {
-        return order(account, side, OrdType.LIMIT, TimeInForce.GTC, quantity).at(price);
-    }
-
-    private Request.New peg(int account, Side side, PegType type) {
-        return order(account, side, OrdType.PEGGED, TimeInForce.GTC, part(account))
-                .with(StatedTerms.NONE.with(StatedTerm.PEG_TYPE, type.value()));
-    }
-
-    private Request.New stop(int account, Side side, long price, long quantity) {
-        return order(account, side, OrdType.STOP, TimeInForce.DAY, quantity)
-                .with(StatedTerms.NONE.with(StatedTerm.STOP_PRICE, price))
-                .flagged(dice.percent(50) ? Request.New.ON_MARK : 0);
-    }
-
-    private Request.New order(int account, Side side, OrdType type, TimeInForce time, long quantity) {
-        int session = VenueAccess.sessionOf(account);
-        lastName++;
-        return new Request.New(
-                session == VenueAccess.TRADER ? traderSession : session,
-                account,
-                listing.id(),
-                lastName,
-                side,
-                type,
-                time,
-                null,
-                quantity,
-                0,
-                StatedTerms.NONE);
-    }
-
-    /** A timed mark price may move it at any request. Prices are made from it, so it leaves headroom above. */
-    private long mark() {
-        return Math.min(shadow.mark(listing.id()), Long.MAX_VALUE / 4);
-    }
-
-    private long near(int ticks) {
-        return mark() + dice.between(-ticks, ticks) * listing.tick();
-    }
-
-    private int asset() {
-        return money.isDerivative(listing.id())
-                ? contracts.contracts.get(listing.id()).id("quoteAssetId")
-                : contracts.asset(0);
-    }
-
-    private Fields about(String message) {
-        return money.about(message, listing);
-    }
-
-    private void send(Fields command) {
-        flow.accept(money.sent(command));
-    }
-
-    private void pass(long timeNs) {
-        orders.nowNs += timeNs;
-        flow.accept(new Request.Wait(orders.nowNs));
     }
 }
