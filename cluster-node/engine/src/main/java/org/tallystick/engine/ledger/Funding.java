@@ -70,9 +70,9 @@ public final class Funding {
         return nextNs;
     }
 
-    /** The rate that is expected then, with nine decimals. */
+    /** The rate that is expected then, with nine decimals. A list may ask before the transaction has published it. */
     public long nextRate() {
-        return nextRate;
+        return isChanged ? expectedRate() : nextRate;
     }
 
     /** The highest rate that moves no more than a step. Where that is less than a tick, it is the step's own rate. */
@@ -198,13 +198,17 @@ public final class Funding {
         enqueue();
     }
 
-    /** Returns whether the forecast differs from the published one. */
-    boolean updateForecast() {
-        long rate = nextNs == ABSENT
+    private long expectedRate() {
+        return nextNs == ABSENT
                 ? ABSENT
                 : computeUntil(Math.max(nextNs, premiumNs))
                         .divide(instrument.prices().mark)
                         .saturated();
+    }
+
+    /** Returns whether the forecast differs from the published one. */
+    boolean updateForecast() {
+        long rate = expectedRate();
         boolean differs = rate != nextRate || nextNs != publishedNs;
         nextRate = rate;
         publishedNs = nextNs;

@@ -147,7 +147,7 @@ record ReferenceFunding(ReferenceMarket market) {
         }
     }
 
-    private Fields forecast(ReferenceInstrument derivative) {
+    Fields forecast(ReferenceInstrument derivative) {
         ReferenceContract contract = derivative.contract;
         if (contract.nextFundingNs == null) {
             return NO_FORECAST;

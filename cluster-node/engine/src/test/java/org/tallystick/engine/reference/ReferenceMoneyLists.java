@@ -39,7 +39,9 @@ record ReferenceMoneyLists(ReferenceMarket market, int participantId) {
                         .with("expired", contract.expired ? 1 : 0);
                 entries.add(
                         market.keepsCover() && contract.isDerivative()
-                                ? contract.safeguards.shownIn(entry, market.nowNs)
+                                ? contract.safeguards
+                                        .shownIn(entry, market.nowNs)
+                                        .withAll(market.funding.forecast(instrument))
                                 : entry);
             }
         }

@@ -112,7 +112,6 @@ final class ReferenceSafeguards {
     /** Adds its part to an entry of the list {@code CLEARING}. */
     Fields shownIn(Fields entry, long nowNs) {
         return entry.withAll(contract.settlementTerms)
-                .withAll(contract.forecast)
                 .with("anchorPrice", anchor)
                 .with("anchorTime", anchorNs)
                 .with("heldPrice", heldPrice)
