@@ -73,7 +73,7 @@ final class PaperCommandTest {
         String text = out.toString().replaceAll(" +", " ");
         assertTrue(text.contains("PAPER bought 100 ABC at 10.00, fee 2.00 EUR"), text);
         assertTrue(text.contains("PAPER ABC 10.00 10.00 120.00 60.00 1.71"), text);
-        assertTrue(text.strip().endsWith("PAPER EUR 500.00 497.59 -2.41 2.41 0.00 120.00 377.59"), text);
+        assertTrue(text.strip().endsWith("PAPER EUR 500.00 497.59 -2.41 2.41 0.00 120.00 377.59 0.00 0.00"), text);
     }
 
     private void trade(String... options) throws IOException {

@@ -34,7 +34,7 @@ final class CrashScript {
     /** How far each market maker quotes from the fair price. */
     private static final int[] DISTANCES = {2, 10, 30, 80, 150};
 
-    /** Beyond the liquidation range, so only a budget reaches this bid. It does not thin out. */
+    /** Beyond the liquidation range, so only a budget or savings reach this bid. It does not thin out. */
     private static final int DEEP_DISTANCE = 300;
 
     private static final int MAKERS = DISTANCES.length;
