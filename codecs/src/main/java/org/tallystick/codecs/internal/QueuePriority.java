@@ -6,10 +6,11 @@ import org.tallystick.codecs.types.RestateReason;
 public final class QueuePriority {
     private QueuePriority() {}
 
-    /** {@return whether a restatement only reduces the order, which then keeps its priority} */
+    /** {@return whether a restatement only reduces or rounds the order, which then keeps its priority} */
     public static boolean isKeptBy(RestateReason reason) {
         return reason == RestateReason.DECREMENTED
                 || reason == RestateReason.OTHER_FILLED
-                || reason == RestateReason.POSITION_REDUCED;
+                || reason == RestateReason.POSITION_REDUCED
+                || reason == RestateReason.AMENDED;
     }
 }

@@ -306,7 +306,9 @@ public final class MarketReplica {
     private void onRestated(OrderRestatedDecoder event) {
         OrderStateDecoder state = event.order();
         ReplicaOrder order = live(state.orderId());
-        if (QueuePriority.isKeptBy(event.reason())) {
+        // A new tick may round the limit of a waiting order. In the book, it only rounds the price of a triggered stop.
+        boolean isRepriced = event.reason() == RestateReason.AMENDED && order.standing() != Standing.ACTIVE;
+        if (QueuePriority.isKeptBy(event.reason()) && !isRepriced) {
             order.terms(event.terms());
             lowerTo(state);
             return;
