@@ -179,15 +179,23 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
                 () -> operator.command(OperatorCommand.of("FreezeRequest").set("participantId", 3)));
     }
 
-    /** New terms, a budget, and a guard that holds a price. */
+    /** New terms, a budget, a funding schedule that is removed again, and a guard that holds a price. Every other one expires. */
     private void safeguard(ExchangeConnection connection, ExchangeSession operator, int id) {
         MarginTerms terms = new MarginTerms(List.of(new ClearingTerms.Tier(0, 200_000, 100_000)), 10_000, 5_000);
         send(connection, operator, () -> operator.marginTerms(id, terms));
         for (OperatorCommand command : List.of(
                 OperatorCommand.of("LiquidationBudgetRequest").set("amount", 50),
+                OperatorCommand.of("FundingTermsRequest").set("fundingIntervalMs", 86_400_000),
+                OperatorCommand.of("FundingTermsRequest").set("fundingIntervalMs", 0),
                 OperatorCommand.of("PriceGuardRequest").set("maxJump", "10"),
                 OperatorCommand.of("IndexRequest").set("price", 1_000))) {
             send(connection, operator, () -> operator.command(command.set("instrumentId", id)));
+        }
+        if (id % 2 == 0) {
+            OperatorCommand expiry = OperatorCommand.of("FinalPriceRequest")
+                    .set("instrumentId", id)
+                    .set("price", 80);
+            send(connection, operator, () -> operator.command(expiry));
         }
     }
 

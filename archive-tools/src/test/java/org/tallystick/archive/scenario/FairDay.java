@@ -88,7 +88,7 @@ public final class FairDay {
         ops.command("MarkRequest instrumentId=51 price=940");
     }
 
-    /** One stop precedes its position, two meet a band that has just moved, and one a new tick. */
+    /** One stop precedes its position, and two meet a band that has just moved. A new tick rounds three, which keep their places. */
     private void stops() {
         order(EVE, MAY).buy(4).limit(1_000).send();
         order(EVE, MAY).sell(6).stop(300).reduceOnly().send();
@@ -102,7 +102,10 @@ public final class FairDay {
         order(EVE, FAIR).sell(1).stop(930).onMark().send();
         order(EVE, FAIR).sell(5).stop(931).onMark().reduceOnly().send();
         order(EVE, FAIR).sell(2).stop(603).limit(601).reduceOnly().send();
+        order(EVE, FAIR).sell(1).stop(600).send();
+        order(EVE, FAIR).sell(1).stop(932).limit(1_100).onMark().send();
         ops.command("MarkRequest instrumentId=51 price=930");
+        order(DAN, FAIR).sell(1).limit(1_100).send();
         ops.command("AmendRequest instrumentId=51 tickSize=5");
     }
 

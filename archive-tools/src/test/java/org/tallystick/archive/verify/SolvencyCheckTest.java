@@ -117,7 +117,7 @@ final class SolvencyCheckTest {
             POSITION_EXPIRED | accountId 55
             POSITION_REDUCED .* MAY S 4 | leavesQty 1
             CANCELLED .* DELEVERAGED
-            CANCELLED .* DELEVERAGED | orderId 27
+            CANCELLED .* DELEVERAGED | orderId 30
             """;
 
     private static List<String> lines(Scenario day) {

@@ -95,7 +95,7 @@ public record RowFiles(RowStore store, FileFormat format) {
         if (kinds.contains(ColumnKind.PRICE) || kinds.contains(ColumnKind.QUANTITY)) {
             from += " LEFT JOIN instrument_factors i ON i.instrument_id = t.instrument_id";
         }
-        if (kinds.contains(ColumnKind.AMOUNT) || kinds.contains(ColumnKind.WIDE_AMOUNT)) {
+        if (kinds.contains(ColumnKind.AMOUNT) || kinds.stream().anyMatch(ColumnKind::isWide)) {
             from += table.columns().stream().anyMatch(column -> "asset_id".equals(column.name()))
                     ? " LEFT JOIN asset_units a ON a.asset_id = t.asset_id"
                     : " LEFT JOIN contract_units a ON a.instrument_id = t.instrument_id";
