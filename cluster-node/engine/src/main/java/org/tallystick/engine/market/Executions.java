@@ -89,7 +89,7 @@ final class Executions {
                     reason == RestateReason.REPEGGED ? OrderCandidate.Way.REPEGGED : OrderCandidate.Way.ACTIVATED;
             CancelReason refused = checks.move(way, order, standing, price, open);
             if (refused != null) {
-                cancellations.withdraw(order, refused);
+                refuse(instrument, order, refused);
                 return;
             }
             checks.reprice(order);
@@ -369,11 +369,19 @@ final class Executions {
         return isComplete;
     }
 
-    /** Cancels an order that cannot. */
+    private void refuse(Instrument instrument, int order, CancelReason reason) {
+        if (bands.keepUnfunded(instrument, order, reason)) {
+            instrument.touched();
+        } else {
+            cancellations.withdraw(order, reason);
+        }
+    }
+
+    /** An order that cannot leaves the auction. */
     private boolean canPay(Instrument instrument, int order, long price, long quantity) {
         CancelReason refused = checks.auctionFill(order, instrument, price, quantity);
         if (refused != null) {
-            cancellations.withdraw(order, refused);
+            refuse(instrument, order, refused);
         }
         return refused == null;
     }

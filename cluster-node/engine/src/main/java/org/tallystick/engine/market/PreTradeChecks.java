@@ -384,25 +384,8 @@ public final class PreTradeChecks {
         }
         BookSide opposite = instrument.book().side(candidate.side != 0);
         candidate.limit = candidate.ordType == OrdType.PEGGED ? pegLimit : candidate.price;
-        long best = opposite.isEmpty() ? Instrument.NO_PRICE : opposite.bestPrice();
-        refusal = funds.check(candidate, instrument.cleared(), best);
-        return refusal != null && isStoppedByBand(instrument, best)
-                ? funds.check(candidate, instrument.cleared(), Instrument.NO_PRICE)
-                : refusal;
-    }
-
-    /** Whether the candidate is a reduce-only stop that a band keeps from this price, so that it need not afford it. */
-    private boolean isStoppedByBand(Instrument instrument, long best) {
-        if (candidate.way != Way.ACTIVATED
-                || instrument.protection() == null
-                || !live.isExit(candidate.order)
-                || !OrderRules.isStop(candidate.ordType)
-                || OrderRules.isImmediate(candidate.timeInForce)) {
-            return false;
-        }
-        boolean isBuy = candidate.side == 0;
-        long edge = instrument.protection().band(isBuy);
-        return edge != PriceProtection.ABSENT && (isBuy ? best > edge : best < edge);
+        return funds.check(
+                candidate, instrument.cleared(), opposite.isEmpty() ? Instrument.NO_PRICE : opposite.bestPrice());
     }
 
     private Refusal askAdded() {

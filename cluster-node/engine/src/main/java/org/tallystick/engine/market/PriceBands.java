@@ -121,7 +121,7 @@ final class PriceBands {
         live.recount(instrument, order);
     }
 
-    /** The first waiting stop that can now trade or start an auction, buys first; or {@link Orders#NONE}. */
+    /** The first waiting stop that can now trade within the bands, buys first; or {@link Orders#NONE}. */
     int firstReleased(Instrument instrument) {
         int buy = firstReleased(instrument, true);
         return buy == Orders.NONE ? firstReleased(instrument, false) : buy;
@@ -129,13 +129,31 @@ final class PriceBands {
 
     private int firstReleased(Instrument instrument, boolean buy) {
         int order = instrument.special().waiting.firstAtBand(buy);
-        BookSide opposite = instrument.book().side(!buy);
-        if (order == Orders.NONE || opposite.isEmpty()) {
-            return Orders.NONE;
+        return order == Orders.NONE || instrument.book().side(!buy).isEmpty() || facesBand(instrument, order)
+                ? Orders.NONE
+                : order;
+    }
+
+    /** Whether the best opposite price is outside the bands. */
+    private boolean facesBand(Instrument instrument, int order) {
+        BookSide opposite = instrument.book().side(!orders.isBuy(order));
+        return instrument.protection() != null
+                && !opposite.isEmpty()
+                && furthestPrice(instrument, order, opposite.bestPrice()) != opposite.bestPrice();
+    }
+
+    /**
+     * Lets a stop wait that has failed the funds check at an auction price, or at one outside the bands. Otherwise one order at an
+     * absurd price could cancel it. False if it must end.
+     */
+    boolean keepUnfunded(Instrument instrument, int order, CancelReason reason) {
+        boolean waits = (reason == CancelReason.INSUFFICIENT_FUNDS || reason == CancelReason.STALE_PRICE)
+                && !OrderRules.hasLimit(orders.ordType(order))
+                && (orders.terms().standing(order) == Standing.IN_AUCTION || facesBand(instrument, order))
+                && keep(instrument, order);
+        if (waits) {
+            live.rest(instrument, order);
         }
-        boolean isFree = instrument.protection() == null
-                || instrument.hasVolatilityAuctions()
-                || furthestPrice(instrument, order, opposite.bestPrice()) == opposite.bestPrice();
-        return isFree ? order : Orders.NONE;
+        return waits;
     }
 }

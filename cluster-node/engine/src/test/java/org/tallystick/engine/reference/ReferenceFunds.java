@@ -217,27 +217,10 @@ record ReferenceFunds(ReferenceMarket market) {
                 RejectReason.STALE_PRICE);
     }
 
-    private boolean isExitStoppedByBand(ReferenceOrder order, long bestPrice) {
-        ReferenceProtection.Range bands = market.instrumentOf(order).protection.bands(bestPrice, 1);
-        return market.isFair()
-                && order.isReduceOnly()
-                && order.request.isStop()
-                && !order.request.isIocOrFok()
-                && bands != null
-                && (order.isBuy() ? bestPrice > bands.upper() : bestPrice < bands.lower());
-    }
-
     private void takeWorstLimit(ReferenceOrder order, long bestPrice, List<ReferenceOrder> others) {
         ReferenceOrder trial = order.copy();
         trial.price = bestPrice;
-        try {
-            checkMoney(trial, others);
-        } catch (ReferenceChecks.FailedCheck e) {
-            if (isExitStoppedByBand(order, bestPrice)) {
-                return;
-            }
-            throw e;
-        }
+        checkMoney(trial, others);
         order.price = market.instrumentOf(order).furthestPrice(order.isBuy(), price -> {
             trial.price = price;
             ReferenceMargins margins = marginsWith(trial, others);
@@ -273,12 +256,24 @@ record ReferenceFunds(ReferenceMarket market) {
         return market.noteIf(cancelIfFails(order, fill), RareCase.AUCTION_FILL_FAILED);
     }
 
+    private boolean waitsUnfunded(ReferenceOrder order, RejectReason reason) {
+        ReferenceInstrument instrument = market.instrumentOf(order);
+        ReferenceOrder best = instrument.bestAgainst(order.isBuy());
+        return (reason == RejectReason.INSUFFICIENT_FUNDS || reason == RejectReason.STALE_PRICE)
+                && order.request.runsAsMarketOrder()
+                && (order.standing == Standing.IN_AUCTION
+                        || best != null && !instrument.protection.letsThrough(best.price))
+                && market.trading.waitAtBand(order);
+    }
+
     private boolean cancelIfFails(ReferenceOrder order, ReferenceOrder active) {
         active.standing = Standing.ACTIVE;
         try {
             check(active, null, List.of());
         } catch (ReferenceChecks.FailedCheck failed) {
-
+            if (waitsUnfunded(order, failed.reason)) {
+                return true;
+            }
             market.cancel(
                     order,
                     switch (failed.reason) {

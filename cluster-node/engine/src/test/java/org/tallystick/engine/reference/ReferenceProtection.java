@@ -100,9 +100,9 @@ final class ReferenceProtection {
         return settings.has("dynamicBand") || settings.has("staticBand");
     }
 
-    /** Whether an aggressor that meets this best price trades or starts an auction. */
+    /** Whether an aggressor that meets this best price trades. */
     boolean letsThrough(long price) {
-        return !hasBand() || settings.has("auctionSeconds") || bands(price, 1).has(price);
+        return !hasBand() || bands(price, 1).has(price);
     }
 
     private void moveBoth(Long price) {
