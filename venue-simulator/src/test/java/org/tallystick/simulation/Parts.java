@@ -18,6 +18,7 @@ import org.tallystick.simulation.checks.Age;
 import org.tallystick.simulation.checks.CommandCounts;
 import org.tallystick.simulation.checks.CompleteReports;
 import org.tallystick.simulation.checks.Cover;
+import org.tallystick.simulation.checks.FundingTimes;
 import org.tallystick.simulation.checks.Ids;
 import org.tallystick.simulation.checks.Money;
 import org.tallystick.simulation.checks.ReportPrivacy;
@@ -51,6 +52,7 @@ final class Parts {
                 new Ids(venue),
                 money,
                 new Cover(venue),
+                new FundingTimes(venue),
                 new ReportPrivacy(venue),
                 new CompleteReports(venue),
                 new Age(venue),

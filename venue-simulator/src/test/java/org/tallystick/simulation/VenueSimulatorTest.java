@@ -82,13 +82,25 @@ class VenueSimulatorTest {
                 Counts.OUTCOMES,
                 "purged events read from the backup",
                 "report sent from the backlog",
+                "scheduled funding after a failover",
+                "scheduled funding after a restart",
+                "scheduled funding after a restore",
+                "scheduled funding after a clock reset",
                 "FIX fill",
                 "FIX report resent",
                 "FIX client told of a restore",
                 "kept proof verified");
         assertOccurred(
                 counts, Counts.OUTCOMES, "rows sent", "bundle sent", "lost transfer booked", "consent to a time");
-        assertOccurred(counts, CommandCounts.EVENTS, "ClosedOut", "Deleveraged", "HaircutApplied", "OrderExpired");
+        assertOccurred(
+                counts,
+                CommandCounts.EVENTS,
+                "ClosedOut",
+                "Deleveraged",
+                "HaircutApplied",
+                "OrderExpired",
+                "DebtChanged",
+                "PositionExpired");
         // The engine gives a limit-if-touched (DARK) order its direction.
         assertOccurred(
                 counts,

@@ -190,8 +190,10 @@ public final class Office {
     void end(Shard shard, Instrument instrument, int ticksMoved) {
         if (instrument.isDerivative()) {
             long tick = instrument.definition().tickSize();
-            clients.ask(
-                    shard, "FinalPriceRequest", instrument.id(), Math.max(1, Cast.PRICE / tick + ticksMoved) * tick);
+            long price = Math.max(1, Cast.PRICE / tick + ticksMoved) * tick;
+            if (clients.ask(shard, "FinalPriceRequest", instrument.id(), price) == RejectReason.PRICE_JUMP) {
+                clients.ask(shard, "PriceConfirmationRequest", instrument.id(), price);
+            }
         } else if (shard.rules().has(Rules.Feature.CHANGES)) {
             clients.ask(shard, "DelistRequest", instrument.id());
         }

@@ -66,6 +66,30 @@ public final class PriceFeeds extends Generators {
                     turn.dice.of(ClearingTerms.ABSENT, 600_000, 86_400_000));
             turn.ask(session -> session.marginTerms(id, terms));
         });
+        addSettlementTerms();
+    }
+
+    private void addSettlementTerms() {
+        add(
+                "LiquidationFeeRequest",
+                MONTHLY,
+                turn -> turn.operateCarelessly(turn.derivative(), turn.maybe(turn.dice.below(60_000))));
+        add(
+                "FundingTermsRequest",
+                DAILY,
+                turn -> turn.operateCarelessly(
+                        turn.in(each -> each.isDerivative() && each.cleared().isPerpetual()),
+                        turn.maybe(turn.dice.of(1_000, 3_600_000, 28_800_000)),
+                        turn.dice.oneIn(8)
+                                ? turn.maybe(0)
+                                : turn.dice.<Integer>of(1_000, 7_001, 600_000, 3_600_000, 28_800_000)));
+        add(
+                "BasisRequest",
+                WEEKLY,
+                turn -> turn.operateCarelessly(
+                        turn.in(each -> each.isDerivative() && !each.cleared().isPerpetual()),
+                        turn.dice.between(-30_000, 30_000) * turn.dice.of(0, 1, 1, 5),
+                        turn.maybe(200_000)));
     }
 
     private static boolean isHolding(Instrument instrument) {

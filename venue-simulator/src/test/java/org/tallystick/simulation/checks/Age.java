@@ -66,11 +66,17 @@ public final class Age implements Part {
         TradingVenue state = shard.engine().venue();
         return switch (kind) {
             case "TradeChunk" -> MessageLimits.MAX_RECENT_TRADES;
+            case "DefaultedTradesRecord" -> MessageLimits.MAX_RECENT_TRADES / Long.SIZE;
             case "KeyRecord" -> MessageLimits.MAX_KEYS;
             case "TokenRecord" -> MessageLimits.MAX_TOKENS;
             case "ReportChunk" ->
                 2L * state.sessions().count() * state.genesis().ringBytesPerSession() / BYTES_EACH;
-            case "InstrumentRecord", "ClearingRecord", "SafeguardsRecord", "ScheduleRecord", "ProtectionRecord" ->
+            case "InstrumentRecord",
+                    "ClearingRecord",
+                    "SafeguardsRecord",
+                    "SettlementTermsRecord",
+                    "ScheduleRecord",
+                    "ProtectionRecord" ->
                 Live.instruments(shard).size()
                         + (shard.exchange().instruments().ids().retired().isEmpty()
                                 ? state.genesis().maxInstruments()

@@ -27,7 +27,8 @@ import org.tallystick.simulation.venue.Violation;
  */
 public final class Cover implements Part {
     private static final String COVERED = "every account is covered";
-    private static final Set<Standing> UNCOUNTED = EnumSet.of(Standing.SLEEPING, Standing.ELECTED, Standing.HELD);
+    private static final Set<Standing> UNCOUNTED =
+            EnumSet.of(Standing.SLEEPING, Standing.ELECTED, Standing.HELD, Standing.AT_BAND);
 
     private final Venue venue;
     private final long[] checkedHashes = new long[2];
@@ -98,6 +99,9 @@ public final class Cover implements Part {
                 long limit = orders.ordType(order) == OrdType.PEGGED
                         ? orders.terms().get(order, Term.PEG_LIMIT)
                         : orders.price(order);
+                if (limit == Orders.NO_PRICE) {
+                    return;
+                }
                 long lots = orders.leavesQty(order) / instrument.definition().lotSize();
                 BigInteger loss = BigInteger.valueOf(cleared.ticks(limit))
                         .subtract(ticks)

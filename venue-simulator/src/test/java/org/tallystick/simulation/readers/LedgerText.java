@@ -6,12 +6,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.tallystick.client.clearing.LedgerReplica;
+import org.tallystick.client.clearing.NextFunding;
 import org.tallystick.codecs.clearing.ExactNumber;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.ledger.Asset;
 import org.tallystick.engine.ledger.Balance;
 import org.tallystick.engine.ledger.ClearedInstrument;
+import org.tallystick.engine.ledger.Funding;
 import org.tallystick.engine.ledger.Ledger;
 import org.tallystick.engine.ledger.Position;
 
@@ -35,6 +38,7 @@ final class LedgerText {
                         each.cash(),
                         each.hold(),
                         each.margin(new ExactNumber()));
+                text.add("debt", each.accountId(), asset.id(), ledger.debts().of(asset, each.accountId()));
             }
             text.add(LedgerAccount.FEES, 0, asset.id(), asset.fees().cash());
             text.add(
@@ -42,6 +46,11 @@ final class LedgerText {
             asset.pools().forEach((id, pool) -> text.add(LedgerAccount.POOL, id, asset.id(), pool.cash()));
         }
         for (ClearedInstrument instrument : ledger.instruments().values()) {
+            Funding funding = instrument.funding();
+            text.addFunding(
+                    instrument.id(),
+                    instrument.settlementTerms(),
+                    NextFunding.of(funding.nextNs(), funding.nextRate()));
             for (Position each = instrument.positions().after(0);
                     each != null;
                     each = instrument.positions().after(each.accountId())) {
@@ -69,6 +78,7 @@ final class LedgerText {
                         each.cash(),
                         each.hold(),
                         each.margin());
+                text.add("debt", each.accountId(), each.asset().id(), each.debt());
             }
         }
         for (var each : ledger.exchangeBalances()) {
@@ -77,6 +87,7 @@ final class LedgerText {
                 text.add(each.kind(), each.instrumentId(), each.asset().id(), each.balance());
             }
         }
+        ledger.instruments().forEach(each -> text.addFunding(each.id(), each.settlementTerms(), each.nextFunding()));
         for (var each : ledger.positions()) {
             if (!each.isHouse()) {
                 text.add(
@@ -89,6 +100,12 @@ final class LedgerText {
             }
         }
         return List.copyOf(text.lines);
+    }
+
+    private void addFunding(int instrumentId, SettlementTerms terms, NextFunding next) {
+        if (next != null) {
+            lines.add("funding in " + instrumentId + ": " + next + " under " + terms);
+        }
     }
 
     /** A row of zeros is the same as none. */
