@@ -90,6 +90,23 @@ class StallSearchTest {
         assertFalse(isBeyondTheBound(play), play::toString);
     }
 
+    /** The lower limits show that each plan reaches its work. Without a budget, or with a payment for each missed time, it would exceed the upper ones. */
+    @ParameterizedTest
+    @CsvSource({
+        "STOPS_AT_BAND, 9000, 9000, 20000",
+        "LIQUIDATION, 20000, 50000, 75000",
+        "SCHEDULED_FUNDING, 1000, 1000, 2000"
+    })
+    void shouldLimitTheWorkOfClearing(Move.Kind kind, int count, long leastEvents, long mostEvents) {
+        Move work = new Move(kind, Venue.PERPETUAL, Side.SELL, count, 1, 2, 0);
+        Move bid = new Move(Move.Kind.LIMIT, Venue.PERPETUAL, Side.BUY, 1, 100_000, 0, 0);
+
+        Play play = Play.of(MessageLimits.MAX_RULES_VERSION, List.of(work, bid));
+
+        assertTrue(play.load().mostEvents >= leastEvents && play.load().mostEvents <= mostEvents, play::toString);
+        assertFalse(isBeyondTheBound(play), play::toString);
+    }
+
     private static Optional<Play> find(int rules, List<Move.Kind> kinds, int plays) {
         StallSearch search = new StallSearch(SEED, rules, kinds);
         Optional<Play> found = search.find(

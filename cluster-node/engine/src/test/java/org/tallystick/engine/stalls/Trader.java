@@ -3,6 +3,7 @@ package org.tallystick.engine.stalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.ListKind;
@@ -45,9 +46,13 @@ final class Trader {
     }
 
     static void play(Venue venue, Move move) {
-        Trader trader = new Trader(venue, move);
-        for (int i = 0; i < commandsOf(move); i++) {
-            trader.send(i);
+        ClearingWork clearing = new ClearingWork(venue, move);
+        int count = commandsOf(move);
+        switch (move.kind()) {
+            case STOPS_AT_BAND -> clearing.leaveStopsAtTheBand(count, move.has(HAS_OTHER_FORM));
+            case LIQUIDATION -> clearing.liquidateIntoALadder(count);
+            case SCHEDULED_FUNDING -> clearing.scheduleFunding(count);
+            default -> IntStream.range(0, count).forEach(new Trader(venue, move)::send);
         }
     }
 
@@ -58,6 +63,9 @@ final class Trader {
             case QUERY, SETTING, TRANSFER, KILL, DISCONNECT, MASS_CANCEL, MASS_CANCEL_BY_CONDITIONS ->
                 Math.min(move.count(), 64);
             case QUOTE, ALERT -> Math.min(move.count(), 1_000);
+            case STOPS_AT_BAND -> Math.min(move.count(), ClearingWork.MOST_STOPS);
+            case LIQUIDATION -> Math.min(move.count(), ClearingWork.MOST_LEVELS);
+            case SCHEDULED_FUNDING -> Math.min(move.count(), ClearingWork.MOST_POSITIONS);
             default -> move.count();
         };
     }
@@ -287,7 +295,7 @@ final class Trader {
         return side == Side.BUY ? 2 : 4;
     }
 
-    private static Side opposite(Side side) {
+    static Side opposite(Side side) {
         return side == Side.BUY ? Side.SELL : Side.BUY;
     }
 }

@@ -3,12 +3,15 @@ package org.tallystick.engine.stalls;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.engine.Genesis;
 import org.tallystick.engine.market.ScanCounts;
 import org.tallystick.engine.reference.Fields;
 import org.tallystick.engine.reference.MarketTerms;
@@ -26,24 +29,29 @@ final class Venue {
     static final int INSTRUMENTS = 4;
     static final int USD = 5;
     static final long PRICE = 1_000;
+    static final long MOST_LOTS = 1_000_000_000;
 
     /** The trader has the accounts with even ids. */
     static final int ACCOUNTS = 4;
 
     private static final int COIN = 6;
-    private static final long MOST_LOTS = 1_000_000_000;
+    private static final int MOST_ACCOUNTS = 100_000;
     private static final long PLENTY = 1L << 58;
     private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     final Load load = new Load();
     private final OneEngine engine;
+    private final Rules rules;
+    private int lastAccount = ACCOUNTS;
     private long nowNs;
     private long lastId;
 
     Venue(int rules) {
+        this.rules = new Rules(rules);
         List<MarketTerms.Listing> uncleared = List.of(listing(PLAIN), listing(BANDED));
-        engine = new OneEngine(
-                new MarketTerms(uncleared, ACCOUNTS, 0, rules, false, 1_000_000, 100_000, 100_000, 10_000), load);
+        MarketTerms terms = new MarketTerms(uncleared, ACCOUNTS, 0, rules, false, 1_000_000, 100_000, 100_000, 10_000);
+        engine = new OneEngine(terms, load);
+        makeRoomForAccounts(terms);
         operate(Fields.of("AssetDefinition").with("newId", USD).with("symbol", "USD"));
         operate(Fields.of("AssetDefinition").with("newId", COIN).with("symbol", "COIN"));
         operate(cleared(SPOT, ClearingKind.SPOT).with("baseAssetId", COIN));
@@ -57,21 +65,29 @@ final class Venue {
         operate(Fields.of("MarkRequest").with("instrumentId", PERPETUAL).with("price", PRICE));
         for (int account = 1; account <= ACCOUNTS; account++) {
             for (int asset : List.of(USD, COIN)) {
-                operate(Fields.of("DepositRequest")
-                        .with("assetId", asset)
-                        .with("accountId", account)
-                        .with("amount", PLENTY));
+                deposit(account, asset, PLENTY);
             }
         }
         for (int id = 1; id <= INSTRUMENTS; id++) {
             ask(new Request.ChangePhase(id, TradingPhase.CONTINUOUS));
-            place(1, id, Side.SELL, PRICE);
-            place(3, id, Side.BUY, PRICE);
+            place(1, id, Side.SELL, 1, PRICE);
+            place(3, id, Side.BUY, 1, PRICE);
         }
         operate(Fields.of("ProtectionRequest")
                 .with("instrumentId", BANDED)
                 .with("dynamicBand", 10_000)
                 .with("auctionSeconds", 1));
+    }
+
+    private void makeRoomForAccounts(MarketTerms terms) {
+        ask(new Request.StateMemory(Genesis.CAPACITIES.stream()
+                .map(kind -> Fields.of("capacities")
+                        .with("capacity", terms.capacity(kind))
+                        .with("fitting", PLENTY))
+                .toList()));
+        operate(Fields.of("CapacityRequest")
+                .with("capacityKind", CapacityKind.ACCOUNTS)
+                .with("capacity", MOST_ACCOUNTS));
     }
 
     private static MarketTerms.Listing listing(int id) {
@@ -89,13 +105,35 @@ final class Venue {
                 .with("takerFeePpm", 2_000);
     }
 
-    private void operate(Fields command) {
+    boolean schedulesFunding() {
+        return rules.has(Rules.Feature.FAIR_CLEARING);
+    }
+
+    /** Gives the trader a further account. */
+    int newAccount(long cash) {
+        lastAccount += 2;
+        operate(Fields.of("AccountDefinition")
+                .with("accountId", lastAccount)
+                .with("participantId", VenueAccess.TRADER)
+                .with("name", "B" + lastAccount));
+        deposit(lastAccount, USD, cash);
+        return lastAccount;
+    }
+
+    private void deposit(int account, int asset, long amount) {
+        operate(Fields.of("DepositRequest")
+                .with("assetId", asset)
+                .with("accountId", account)
+                .with("amount", amount));
+    }
+
+    void operate(Fields command) {
         ask(new Request.Command(VenueAccess.OPERATOR, command));
     }
 
-    private void place(int account, int instrument, Side side, long price) {
+    void place(int account, int instrument, Side side, long quantity, long price) {
         ask(new Request.New(
-                VenueAccess.OPERATOR,
+                account % 2 == 0 ? VenueAccess.TRADER : VenueAccess.OPERATOR,
                 account,
                 instrument,
                 nextId(),
@@ -103,7 +141,7 @@ final class Venue {
                 OrdType.LIMIT,
                 TimeInForce.GTC,
                 price,
-                1,
+                quantity,
                 0,
                 StatedTerms.NONE));
     }
@@ -111,6 +149,11 @@ final class Venue {
     void ask(Request request) {
         engine.ask(request);
         load.endCommand();
+    }
+
+    void skipADay() {
+        nowNs += TimeUnit.DAYS.toNanos(1);
+        engine.ask(new Request.Wait(nowNs));
     }
 
     void timer() {
