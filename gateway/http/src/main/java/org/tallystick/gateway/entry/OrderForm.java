@@ -51,7 +51,7 @@ final class OrderForm {
     private final TimeInForce timeInForce;
     private final boolean lastsAsLong;
     private final int flags;
-    private String text;
+    private final String text;
     private boolean restsAtWorstPrice;
 
     /** The values of the {@link #TERMS}, by their names in the schemas. */
@@ -196,10 +196,6 @@ final class OrderForm {
     /** Sends a protected market order as a limit order, which can join an auction. Its fields keep their names. */
     void restAtWorstPrice() {
         restsAtWorstPrice = true;
-    }
-
-    void dropClientId() {
-        text = "";
     }
 
     private void write(OrderBuilder order) {

@@ -2,6 +2,7 @@ package org.tallystick.gateway.entry;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -9,11 +10,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
+import org.tallystick.client.clearing.Position;
 import org.tallystick.client.order.ChangeBuilder;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
@@ -25,7 +29,7 @@ import org.tallystick.gateway.market.OwnFill;
 import org.tallystick.gateway.market.OwnTransaction;
 import org.tallystick.gateway.market.QueuePositions;
 
-/** Makes, replaces, reduces and cancels one order. */
+/** Makes, replaces, reduces and cancels one order, and closes a position with one. */
 record OrderRoutes(OrderRequests requests) {
     static final String OF_ASSET = "/assets/{assetID}";
     static final String MAKE = "makeOrder";
@@ -47,9 +51,7 @@ record OrderRoutes(OrderRequests requests) {
                 "/assets/{assetID}/positions/close",
                 RouteRole.TRADE,
                 Scope.ONE,
-                call -> requests.link()
-                        .catchUp()
-                        .thenComposeAsync(now -> new CloseRoute(requests, call).close(), call.executor()));
+                call -> requests.link().catchUp().thenComposeAsync(now -> close(call), call.executor()));
         for (String orders : List.of(OF_ASSET + "/orders/", "/orders/")) {
             for (String id : List.of(BY_ID, BY_CLIENT_ID)) {
                 routes.post(orders + REPLACE + id, RouteRole.TRADE, Scope.CLIENT_ID, requests.command(this::replace));
@@ -72,7 +74,46 @@ record OrderRoutes(OrderRequests requests) {
         Fields fields = Fields.of(call);
         List<OrderForm> forms = OrderForm.read(fields, asset);
         forms.forEach(form -> form.requireKnownTo(requests.rules()));
+        return enter(call, fields, forms, requests.account(call, fields));
+    }
+
+    /** Without a position it still asks the exchange, which knows whether the request is a repetition. */
+    private CompletableFuture<?> close(Call call) {
+        Asset asset = requests.asset(call);
+        Fields fields = Fields.of(call);
+        if (!asset.isDerivative()) {
+            throw fields.refusal(
+                    RejectReason.UNSUPPORTED.name(),
+                    "assetID",
+                    asset.ticker() + " is not a derivative; sell it with an order");
+        }
         int account = requests.account(call, fields);
+        long stated = fields.quantity("qty", asset);
+        fields.price("worstPrice", asset);
+        fields.id("clientOrderID");
+        fields.end();
+        Position position = requests.market().readLedger(ledger -> ledger.position(account, asset.id()));
+        BigInteger units =
+                position == null ? BigInteger.ZERO : position.quantity().unscaledValue();
+        long whole = Math.max(
+                requests.rules().has(Rules.Feature.LASTING_STOPS) ? asset.lotSize() : asset.minQty(),
+                units.abs().min(BigInteger.valueOf(asset.maxQty())).longValue());
+        Fields order = fields.with(ApiJson.object()
+                .put("side", units.signum() < 0 ? "buy" : "sell")
+                .put("type", "market")
+                .put("qty", asset.quantity(stated == Fields.ABSENT ? whole : stated))
+                .put("reduceOnly", true));
+        List<OrderForm> forms = OrderForm.read(order, asset);
+        if (fields.has("worstPrice")
+                && requests.market().isInCall(asset)
+                && requests.rules().has(Rules.Feature.SOLVENCY)) {
+            forms.get(0).restAtWorstPrice();
+        }
+        return enter(call, fields, forms, account);
+    }
+
+    private CompletableFuture<?> enter(Call call, Fields fields, List<OrderForm> forms, int account) {
+        Asset asset = requests.asset(call);
         return requests.apply(
                         call,
                         fields,
@@ -82,7 +123,7 @@ record OrderRoutes(OrderRequests requests) {
                 .thenApply(done -> made(call, done, forms, fields, asset));
     }
 
-    ObjectNode made(Call call, OwnTransaction done, List<OrderForm> forms, Fields fields, Asset asset) {
+    private ObjectNode made(Call call, OwnTransaction done, List<OrderForm> forms, Fields fields, Asset asset) {
         OrderRequests.requireApplied(done, fields, asset, forms.get(0)::field);
         // The transaction may have touched older orders of the participant, too.
         List<OrderInfo> made = done.orders().stream()

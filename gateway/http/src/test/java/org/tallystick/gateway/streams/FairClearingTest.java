@@ -174,7 +174,11 @@ final class FairClearingTest extends MoneyFixture {
                         .text("passes", "qty"));
         String body = "{'clientOrderID':'out','worstPrice':" + worstPrice + "}";
         WebClient.Answer closed = ann.post(asset + CLOSE, body);
-        assertEquals(type + " 5 5 1", closed.text("type", "qty", "furtherOrders/0/qty", "furtherOrders/1/qty"));
+        assertEquals(type + " 5", closed.text("type", "qty"));
+        for (int qty : List.of(5, 1)) {
+            ann.post(asset + CLOSE, "{'qty':" + qty + ",'worstPrice':" + worstPrice + "}")
+                    .ok();
+        }
         assertEquals(closed.text("orderID"), ann.post(asset + CLOSE, body).text("orderID"));
         if (!"continuous".equals(phase)) {
             assertEquals(3, ann.get("/orders/open").ok().size());
