@@ -179,7 +179,7 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
                 () -> operator.command(OperatorCommand.of("FreezeRequest").set("participantId", 3)));
     }
 
-    /** New terms, a budget, a funding schedule that is removed again, and a guard that holds a price. Every other one expires. */
+    /** New terms, a budget, funding, and a guard that holds a price. Every other one expires. */
     private void safeguard(ExchangeConnection connection, ExchangeSession operator, int id) {
         MarginTerms terms = new MarginTerms(List.of(new ClearingTerms.Tier(0, 200_000, 100_000)), 10_000, 5_000);
         send(connection, operator, () -> operator.marginTerms(id, terms));
@@ -187,6 +187,7 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
                 OperatorCommand.of("LiquidationBudgetRequest").set("amount", 50),
                 OperatorCommand.of("FundingTermsRequest").set("fundingIntervalMs", 86_400_000),
                 OperatorCommand.of("FundingTermsRequest").set("fundingIntervalMs", 0),
+                OperatorCommand.of("FundingRequest").set("rate", "0.01"),
                 OperatorCommand.of("PriceGuardRequest").set("maxJump", "10"),
                 OperatorCommand.of("IndexRequest").set("price", 1_000))) {
             send(connection, operator, () -> operator.command(command.set("instrumentId", id)));
@@ -223,12 +224,26 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
                     () -> operator.command(OperatorCommand.of("DepositRequest")
                             .set("assetId", assetId)
                             .set("accountId", account)
-                            .set("amount", 100)));
+                            .set("amount", 101)));
             send(
                     connection,
                     operator,
                     () -> operator.newOrder(account, 1, id, side, OrdType.LIMIT, TimeInForce.DAY, 100, 10, 0));
         }
+        // An order in another derivative keeps the long's debt from being written off.
+        int other = id + 20;
+        send(
+                connection,
+                operator,
+                () -> operator.defineClearedInstrument(other, "P" + other, "", 0, 1, 0, 1, 1, 100, terms));
+        send(connection, operator, () -> operator.tradingPhase(other, TradingPhase.CONTINUOUS));
+        OperatorCommand mark =
+                OperatorCommand.of("MarkRequest").set("instrumentId", other).set("price", 10);
+        send(connection, operator, () -> operator.command(mark));
+        send(
+                connection,
+                operator,
+                () -> operator.newOrder(3 * id + 1, 3, other, Side.BUY, OrdType.LIMIT, TimeInForce.DAY, 1, 1, 0));
         send(
                 connection,
                 operator,
