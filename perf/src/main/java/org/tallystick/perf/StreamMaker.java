@@ -64,7 +64,7 @@ final class StreamMaker {
             case REPRICE -> 1_000;
             case DEEP -> 200_000;
             case EQUITY, RANDOM_IDS, CRASH -> 5_000;
-            case AUCTION_DAY, ALL_TYPES, LIQUIDATION ->
+            case AUCTION_DAY, ALL_TYPES, LIQUIDATION, ORDINARY_FALL ->
                 throw new IllegalArgumentException(profile + " is not for a single book");
         };
     }
