@@ -14,6 +14,7 @@ final class ChangeOutcomes {
             ControlOutcomes.name(RareCase.DELISTED_FOR_AGE),
             "AmendRequest refused: FRACTIONAL_VALUE",
             "AccountClosureRequest refused: OPEN_ORDERS",
+            "ParticipantClosureRequest refused: OPEN_ORDERS",
             "AccountClosureRequest refused: WORK_PENDING");
 
     /** A command, and the reasons for which it is rejected. */

@@ -1,5 +1,6 @@
 package org.tallystick.engine.randomflows;
 
+import java.math.BigInteger;
 import java.util.List;
 import java.util.function.Consumer;
 import org.tallystick.codecs.types.ChangeKind;
@@ -120,7 +121,9 @@ final class FairnessMaker extends SituationMaker {
             send(about(INDEX).with(PRICE, near(5)));
             send(about(MARK).with(PRICE, near(5)));
             pass(dice.between(1, 12) * ControlMaker.BEAT_NS);
-            flow.accept(new Request.Timer());
+            if (dice.percent(70)) {
+                flow.accept(new Request.Timer());
+            }
         } else {
             send(about("BasisRequest").with("basisPpm", dice.between(-100_000, 100_000)));
             send(about(INDEX).with(PRICE, near(1)));
@@ -187,7 +190,7 @@ final class FairnessMaker extends SituationMaker {
 
     /** While the guard holds a price, an account tries each way to move its money. */
     private void lock(int account) {
-        open(account, dice.percent(50) ? Side.BUY : Side.SELL, listing.minQty());
+        open(account, dice.percent(50) ? Side.BUY : Side.SELL, dice.between(1, 10) * listing.minQty());
         if (dice.percent(50)) {
             flow.accept(money.withdrawAll(asset(), account));
         }
@@ -196,7 +199,9 @@ final class FairnessMaker extends SituationMaker {
         holdPrice(dice.percent(50) ? MARK : INDEX);
         restoreSometimes();
         money.bustIfAny().forEach(flow);
-        flow.accept(money.withdrawAll(asset(), account));
+        send(MoneyMaker.payment(
+                        dice.percent(50) ? "WithdrawalRequest" : "TransferRequest", asset(), account, BigInteger.ONE)
+                .with("toAccountId", account > 2 ? account - 2 : account + 2));
         bidElsewhere(account);
         flow.accept(order(account, side, OrdType.MARKET, TimeInForce.IOC, listing.lot())
                 .flagged(EXIT));
@@ -216,7 +221,7 @@ final class FairnessMaker extends SituationMaker {
         restoreSometimes();
         send(about("FundingRequest").with("rate", dice.between(-400_000_000, 400_000_000)));
         if (mayExpire) {
-            send(about("PriceConfirmationRequest").with(PRICE, 3 * mark()));
+            send(about("PriceConfirmationRequest").with(PRICE, 3 * mark() + dice.weighted(70, 30)));
         } else {
             clearGuard();
         }
@@ -258,13 +263,20 @@ final class FairnessMaker extends SituationMaker {
             flow.accept(stopLoss(account, side, 1, part(account)));
         }
         if (dice.percent(80)) {
-            flow.accept(limit(other, opposite(side), worse(side, dice.between(3, 5)), part(account)));
+            flow.accept(limit(
+                    other, opposite(side), worse(side, dice.percent(70) ? dice.between(3, 5) : 100), part(account)));
+        }
+        if (dice.percent(35)) {
+            flow.accept(money.withdrawAll(asset(), account));
         }
         flow.accept(limit(other, opposite(side), worse(side, 1), listing.minQty()));
         flow.accept(limit(funded(other(other)), side, worse(side, 1), listing.minQty()));
         send(about(MARK).with(PRICE, worse(side, 1)));
         restoreSometimes();
         if (shadow.phase(listing.id()) != TradingPhase.CONTINUOUS && dice.percent(80)) {
+            if (dice.percent(60)) {
+                flow.accept(money.withdrawAll(asset(), account));
+            }
             send(about("AuctionEndRequest"));
         }
         switch (dice.between(0, 4)) {
@@ -346,8 +358,11 @@ final class FairnessMaker extends SituationMaker {
     /** Holders have take-profits and distant stop-losses. One or two are liquidated into a ladder of small orders. */
     private void liquidateProtected(int account) {
         Side side = closing(account);
-        for (int each : List.of(other(account), account)) {
-            open(each, opposite(side), dice.between(2, 8) * listing.minQty());
+        int maker = other(account);
+        for (int each : List.of(other(maker), account)) {
+            long quantity = dice.between(2, 8) * listing.minQty();
+            flow.accept(limit(funded(maker), side, mark(), quantity));
+            flow.accept(limit(funded(each), opposite(side), mark(), quantity));
             flow.accept(money.withdrawAll(asset(), each));
         }
         for (int each : money.holders(listing)) {
@@ -359,21 +374,18 @@ final class FairnessMaker extends SituationMaker {
             }
         }
         Long edge = shadow.liquidationPrice(account, listing.id());
-        if (edge == null || edge > Long.MAX_VALUE / 4) {
+        if (edge == null || edge > Long.MAX_VALUE / 8) {
             return;
         }
         if (dice.percent(25)) {
             setBands(dice.between(1, 4), 50);
         }
         long before = mark();
-        long ticks = Math.abs(edge - before) / listing.tick() + dice.between(0, 2);
-        int maker = funded(other(account));
-        for (int level = dice.between(-1, 3); level >= 0; level--) {
-            flow.accept(limit(
-                    maker,
-                    opposite(side),
-                    worse(side, 1 + level * dice.between(ticks / 2, ticks + 1) % 1_000),
-                    listing.minQty()));
+        long ticks = Math.abs(edge - before) / listing.tick() + dice.between(0, 1);
+        long first = dice.between(0, ticks + 1);
+        long gap = dice.between(1, 1 + ticks / 2);
+        for (int level = dice.between(-1, 4); level >= 0; level--) {
+            flow.accept(limit(funded(maker), opposite(side), worse(side, first + level * gap), listing.minQty()));
         }
         send(about(MARK).with(PRICE, worse(side, ticks)));
         if (dice.percent(50)) {

@@ -267,7 +267,12 @@ class RareFlowsTest {
                 .toList();
 
         assertEquals(
-                List.of("InstrumentDelisted 50", "InstrumentDelisted 49", "InstrumentDefined 51", "ClearingSet 51"),
+                List.of(
+                        "InstrumentDelisted 50",
+                        "InstrumentDelisted 49",
+                        "InstrumentDefined 51",
+                        "ClearingSet 51",
+                        "SettlementTermsSet 51"),
                 events);
     }
 
@@ -289,6 +294,12 @@ class RareFlowsTest {
 
         events = assertAlikeUnderNewestRules(
                 OPEN,
+                limit(2, Side.BUY, 5, 1),
+                command("ParticipantClosureRequest", Fields.of("").with("participantId", VenueAccess.TRADER)));
+        assertEquals(new Event.Refused(RejectReason.OPEN_ORDERS), events.get(0));
+
+        events = assertAlikeUnderNewestRules(
+                OPEN,
                 command(
                         "AccountDefinition",
                         Fields.of("")
@@ -301,6 +312,42 @@ class RareFlowsTest {
                 command("KillRequest", Fields.of("").with("participantId", VenueAccess.TRADER)),
                 command("AccountClosureRequest", Fields.of("").with("accountId", 4)));
         assertEquals(new Event.Refused(RejectReason.WORK_PENDING), events.get(0));
+    }
+
+    /** A step above the new mark price, each order loses 12, and the 3 lots that are left gain 15. The account has 160. */
+    @ParameterizedTest
+    @ValueSource(ints = {14, 15})
+    void shouldCancelTheExitsOfADeleveragedAccountOnlyIfItLacksCover(int exits) {
+        Fields future = Fields.of("").with("instrumentId", 3);
+        Fields deposit =
+                Fields.of("").with("assetId", MarketTerms.MAX_INSTRUMENTS).with("amount", 100);
+        Fields tier = Fields.of("tiers")
+                .with("fromValue", 0)
+                .with("initialPpm", 100_000)
+                .with("maintenancePpm", 50_000);
+        List<Request> requests = new ArrayList<>(List.of(
+                DOLLAR,
+                future(3),
+                command(
+                        "MarginTermsRequest",
+                        future.with("tiers", List.of(tier)).with("houseRangePpm", 0)),
+                command("MarkRequest", future.with("price", 1_000)),
+                command("DepositRequest", deposit.with("accountId", 1)),
+                command("DepositRequest", deposit.with("accountId", 2)),
+                new Request.ChangePhase(3, TradingPhase.CONTINUOUS),
+                limit(3, 1, Side.BUY, 1_000, 10),
+                limit(3, 2, Side.SELL, 1_000, 10)));
+        for (int i = 0; i < exits; i++) {
+            requests.add(limit(3, 1, Side.SELL, 1_070, 3).flagged(Request.New.REDUCE_ONLY));
+        }
+        requests.add(command("MarkRequest", future.with("price", 1_060)));
+
+        long cancels = assertAlikeUnderNewestRules(requests.toArray(Request[]::new)).stream()
+                .filter(event ->
+                        event instanceof Event.Cancelled cancelled && cancelled.reason() == CancelReason.DELEVERAGED)
+                .count();
+
+        assertEquals(12 * exits - 15 > 160 ? exits : 0, cancels);
     }
 
     /** Its tick is worth one dollar. */
@@ -324,10 +371,14 @@ class RareFlowsTest {
     }
 
     private Request.New limit(int account, Side side, long price, long quantity) {
+        return limit(1, account, side, price, quantity);
+    }
+
+    private Request.New limit(int instrumentId, int account, Side side, long price, long quantity) {
         return new Request.New(
                 account,
                 account,
-                1,
+                instrumentId,
                 ++lastName,
                 side,
                 OrdType.LIMIT,

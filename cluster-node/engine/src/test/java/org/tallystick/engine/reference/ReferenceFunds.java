@@ -230,7 +230,7 @@ record ReferenceFunds(ReferenceMarket market) {
         market.note(RareCase.MARKET_ORDER_GOT_LIMIT);
     }
 
-    /** An elected order is about to count. Cancels it and returns true if it fails. */
+    /** An elected order is about to count. If it fails, it is cancelled or waits at a band, and this returns true. */
     boolean cancelIfUnfunded(ReferenceOrder order) {
         ReferenceOrder active = order.copy();
         if (market.noteIf(cancelIfFails(order, active), RareCase.ELECTED_ORDER_FAILED)) {
@@ -271,7 +271,10 @@ record ReferenceFunds(ReferenceMarket market) {
         try {
             check(active, null, List.of());
         } catch (ReferenceChecks.FailedCheck failed) {
-            if (waitsUnfunded(order, failed.reason)) {
+            RareCase wait = order.standing == Standing.IN_AUCTION
+                    ? RareCase.UNFUNDED_STOP_LEAVES_AUCTION
+                    : RareCase.UNFUNDED_STOP_WAITS_AT_BAND;
+            if (market.noteIf(waitsUnfunded(order, failed.reason), wait)) {
                 return true;
             }
             market.cancel(

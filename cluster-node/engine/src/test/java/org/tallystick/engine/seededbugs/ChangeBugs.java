@@ -13,9 +13,9 @@ final class ChangeBugs {
     }
 
     static void addTo(List<SeededBug> bugs) {
-        bug(bugs, "a stop price may be off the new tick")
+        bug(bugs, "version 4 keeps a stop whose price is off the new tick")
                 .fromSeed(5)
-                .in("market/Listings.java", "&& divides(tick, terms.get(order, Term.STOP_PRICE))", "");
+                .in("market/TickChange.java", "|| live.ledger().keepsStops()", "|| true");
         bug(bugs, "holds keep the old fee")
                 .fromSeed(9)
                 .in("market/Listings.java", "forEachLive(byAge, order -> live.recount(instrument, order));", "");

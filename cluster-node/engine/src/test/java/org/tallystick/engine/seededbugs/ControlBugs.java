@@ -93,7 +93,7 @@ final class ControlBugs {
                 .in("market/PreTradeChecks.java", "&& candidate.standing != Standing.AWAITING_AUCTION", "");
         bug(bugs, "a buy trades below the lower band")
                 .fromSeed(6)
-                .in("market/Executions.java", "best < lower ? Instrument.NO_PRICE :", "");
+                .in("market/PriceBands.java", "buy ? best < lower :", "!buy &&");
         bug(bugs, "an auction does not move the static band")
                 .fromSeed(5)
                 .in(

@@ -20,9 +20,9 @@ import org.tallystick.engine.undertest.EngineUnderTest;
 /** The short ways of the market change no byte: a copy of the engine without them has the same events, reports and state. */
 @Tag("slow")
 public class FastPathTest {
-    private static final List<Flow> FLOWS = IntStream.rangeClosed(1, 40)
+    private static final List<Flow> FLOWS = IntStream.rangeClosed(1, 43)
             .mapToObj(seed -> seed > 34
-                    ? FlowMaker.makeWithCover(seed, 500)
+                    ? withCover(seed)
                     : seed > 30
                             ? FlowMaker.makeWithMoney(seed, 500)
                             : seed % 3 == 0
@@ -32,6 +32,10 @@ public class FastPathTest {
     private static final MutantCompiler COMPILER = new MutantCompiler();
     private static final String FREQUENT = "market/FrequentRequests.java";
     private static final String EXECUTIONS = "market/Executions.java";
+
+    private static Flow withCover(int seed) {
+        return seed > 40 ? FlowMaker.makeFair(seed, 500, false) : FlowMaker.makeWithCover(seed, 500);
+    }
 
     /** After each request, the hash over all events and that over the state with its reports. */
     public static List<Long> hashes(List<Flow> flows) {

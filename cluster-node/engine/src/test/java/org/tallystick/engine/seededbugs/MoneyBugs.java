@@ -31,11 +31,7 @@ final class MoneyBugs {
                         "ledger/CountedOrders.java",
                         "orders.ordType(order) == OrdType.PEGGED",
                         "orders.ordType(order) == OrdType.PEGGED && orders.price(order) == Orders.NO_PRICE");
-        bug(bugs, "a withdrawal takes the margin")
-                .in(
-                        "ledger/Payments.java",
-                        "free(from), amount); if (problem == null)",
-                        "cash(from), amount); if (problem == null)");
+        bug(bugs, "a withdrawal takes the margin").in("ledger/Payments.java", ".free(balance);", ".cash(balance);");
         bug(bugs, "a refused payment uses up its reference")
                 .fromSeed(2)
                 .in("ClearingCommands.java", "if (problem == null && !hasKey) {", "if (!hasKey) {");
@@ -121,6 +117,6 @@ final class MoneyBugs {
                 .in("ledger/TradeBookings.java", "accountIds[0] != HOUSE && accountIds[1] != HOUSE", "true");
         bug(bugs, "funding accrues outside continuous trading")
                 .fromSeed(16)
-                .in("ledger/ClearedInstrument.java", "isTrading && isPerpetual()", "isPerpetual()");
+                .in("ledger/Funding.java", "instrument.isTrading() &&", "");
     }
 }

@@ -71,7 +71,7 @@ final class OrderTypeBugs {
 
     private static void addDarkOrders(List<SeededBug> bugs) {
         bug(bugs, "dark order takes its direction from its side")
-                .in("book/TriggerBook.java", "return awaitsRise ?", "return orders.isBuy(order) ?");
+                .in("book/TriggerBook.java", "return awaitsRise(order) ?", "return orders.isBuy(order) ?");
         bug(bugs, "dark order at the last price awaits a fall")
                 .in("market/DarkOrders.java", "< instrument.lastPrice()", "<= instrument.lastPrice()");
         bug(bugs, "dark order leaves its limit behind")

@@ -17,7 +17,8 @@ final class SeededBug {
         CONTROLS,
         MONEY,
         COVER,
-        CHANGES
+        CHANGES,
+        FAIRNESS
     }
 
     final String name;
@@ -56,6 +57,7 @@ final class SeededBug {
         MoneyBugs.addTo(bugs);
         SolvencyBugs.addTo(bugs);
         ChangeBugs.addTo(bugs);
+        FairnessBugs.addTo(bugs);
         return bugs;
     }
 

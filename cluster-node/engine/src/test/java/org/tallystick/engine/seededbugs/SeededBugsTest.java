@@ -61,7 +61,9 @@ class SeededBugsTest {
             SeededBug.Needs.COVER,
             new Flows(seed -> FlowMaker.makeWithCover(seed, REQUESTS)),
             SeededBug.Needs.CHANGES,
-            new Flows(seed -> FlowMaker.makeWithChanges(seed, REQUESTS)));
+            new Flows(seed -> FlowMaker.makeWithChanges(seed, REQUESTS)),
+            SeededBug.Needs.FAIRNESS,
+            new Flows(seed -> FlowMaker.makeFair(seed, REQUESTS, false)));
 
     @Test
     void shouldApplyEveryBugAndFindASample() {

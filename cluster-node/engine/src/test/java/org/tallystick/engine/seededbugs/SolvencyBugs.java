@@ -54,7 +54,7 @@ final class SolvencyBugs {
                 .in("market/SettlementCycles.java", "cleared.withinBand(Math.max(", "(Math.max(");
         bug(bugs, "a price of just the greatest age is stale")
                 .fromSeed(3)
-                .in("ledger/PriceGuard.java", "nowNs - anchorNs >", "nowNs - anchorNs >=");
+                .in("ledger/PriceGuard.java", "nowNs > freshUntilNs()", "nowNs >= freshUntilNs()");
         bug(bugs, "a confirmed mark becomes an index")
                 .fromSeed(5)
                 .in("market/SettlementCycles.java", "guard.heldKind, price", "OutsidePrice.INDEX, price");
@@ -62,7 +62,7 @@ final class SolvencyBugs {
                 .in("book/TriggerBook.java", "firstReached(markStops, mark)", "firstReached(markStops, lastPrice)");
         bug(bugs, "funding counts all of a mark in a wider band")
                 .fromSeed(26)
-                .in("ledger/ClearedInstrument.java", ".atMost(scratch).atLeast(scratch.negate())", "");
+                .in("ledger/Funding.java", ".atMost(scratch).atLeast(scratch.negate())", "");
     }
 
     private static void addCycles(List<SeededBug> bugs) {

@@ -41,7 +41,8 @@ final class BundledFlowsTest {
         int joinedFrames = 0;
         for (long seed : Seeded.seeds(FLOWS)) {
             Flow flow = switch ((int) (seed % 3)) {
-                case 0 -> FlowMaker.makeWithCover(seed, REQUESTS);
+                case 0 ->
+                    seed % 2 == 0 ? FlowMaker.makeWithCover(seed, REQUESTS) : FlowMaker.makeFair(seed, REQUESTS, false);
                 case 1 -> FlowMaker.makeControlled(seed, REQUESTS).underNewestRules();
                 default -> FlowMaker.make(seed, REQUESTS, true).underNewestRules();
             };
