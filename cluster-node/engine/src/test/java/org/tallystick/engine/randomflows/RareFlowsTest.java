@@ -47,6 +47,9 @@ class RareFlowsTest {
     private static final Request DOLLAR =
             command("AssetDefinition", Fields.of("").with("symbol", "USD").with("decimals", 0));
 
+    private static final List<Fields> USUAL_TIERS = List.of(
+            Fields.of("tiers").with("fromValue", 0).with("initialPpm", 100_000).with("maintenancePpm", 50_000));
+
     private long lastName;
 
     /** Session 1 terminates, session 2 loses its connection. */
@@ -321,16 +324,10 @@ class RareFlowsTest {
         Fields future = Fields.of("").with("instrumentId", 3);
         Fields deposit =
                 Fields.of("").with("assetId", MarketTerms.MAX_INSTRUMENTS).with("amount", 100);
-        Fields tier = Fields.of("tiers")
-                .with("fromValue", 0)
-                .with("initialPpm", 100_000)
-                .with("maintenancePpm", 50_000);
         List<Request> requests = new ArrayList<>(List.of(
                 DOLLAR,
                 future(3),
-                command(
-                        "MarginTermsRequest",
-                        future.with("tiers", List.of(tier)).with("houseRangePpm", 0)),
+                command("MarginTermsRequest", future.with("tiers", USUAL_TIERS).with("houseRangePpm", 0)),
                 command("MarkRequest", future.with("price", 1_000)),
                 command("DepositRequest", deposit.with("accountId", 1)),
                 command("DepositRequest", deposit.with("accountId", 2)),
@@ -350,8 +347,37 @@ class RareFlowsTest {
         assertEquals(12 * exits - 15 > 160 ? exits : 0, cancels);
     }
 
+    /** The first payment has the premium for half of its period, and the next for all of it. */
+    @Test
+    void shouldListTheNextRateInTheTransactionThatPaysFunding() {
+        Fields perpetual = Fields.of("").with("instrumentId", 3);
+        List<Event> events = assertAlikeUnderNewestRules(
+                100,
+                DOLLAR,
+                derivative(3, ClearingKind.PERPETUAL),
+                command("MarginTermsRequest", perpetual.with("tiers", USUAL_TIERS)),
+                command(
+                        "FundingTermsRequest",
+                        perpetual.with("fundingPeriodMs", 1_000).with("fundingIntervalMs", 1_000)),
+                command("MarkRequest", perpetual.with("price", 1_000)),
+                command("IndexRequest", perpetual.with("price", 1_000)),
+                new Request.ChangePhase(3, TradingPhase.CONTINUOUS),
+                new Request.Wait(500_000_000),
+                command("IndexRequest", perpetual.with("price", 990)),
+                new Request.Wait(1_000_000_000),
+                command("ListRequest", Fields.of("").with("list", ListKind.CLEARING)));
+
+        Fields listed = ((Event.Reported) events.get(events.size() - 1)).fields();
+        assertEquals(2_000_000_000, listed.number("nextFundingTime"));
+        assertEquals(10_000_000, listed.number("nextFundingRate"));
+    }
+
     /** Its tick is worth one dollar. */
     private static Request future(int id) {
+        return derivative(id, ClearingKind.FUTURE);
+    }
+
+    private static Request derivative(int id, ClearingKind kind) {
         Fields tier =
                 Fields.of("tiers").with("fromValue", 0).with("initialPpm", 2).with("maintenancePpm", 1);
         return command(
@@ -361,7 +387,7 @@ class RareFlowsTest {
                         .with("symbol", "F" + id)
                         .with("priceDecimals", 1)
                         .with("qtyDecimals", 0)
-                        .with("clearingKind", ClearingKind.FUTURE)
+                        .with("clearingKind", kind)
                         .with("quoteAssetId", MarketTerms.MAX_INSTRUMENTS)
                         .with("multiplier", 1)
                         .with("multiplierDecimals", 0)

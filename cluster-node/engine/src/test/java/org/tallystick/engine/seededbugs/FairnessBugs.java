@@ -8,14 +8,16 @@ final class FairnessBugs {
 
     static void addTo(List<SeededBug> bugs) {
         bug(bugs, "a refund ignores the cost of closing")
+                .fromSeed(10)
                 .in("ledger/Liquidations.java", "allDeposits - instrument.houseLoss()", "allDeposits");
         bug(bugs, "the payers of funding are rounded down")
+                .fromSeed(16)
                 .in("ledger/Funding.java", "fractions.divideUp(BILLION)", "fractions.divide(BILLION)");
-        bug(bugs, "a list has the next funding time with the last rate")
-                .in("ledger/Funding.java", "isChanged ? expectedRate() : nextRate", "nextRate");
+
         bug(bugs, "a deposit does not repay a debt").in("ledger/Ledger.java", "ofAccounts.credited(to);", "");
         bug(bugs, "a plain spot order spends locked cash").in("ledger/Holds.java", "|| ledger.isLocked(balance)", "");
         bug(bugs, "the guard ignores final prices")
+                .fromSeed(6)
                 .in(
                         "market/SettlementCycles.java",
                         "OutsidePrice.FINAL && !live.ledger().isFair()",
@@ -23,6 +25,7 @@ final class FairnessBugs {
         bug(bugs, "trades move anchored bands after a snapshot")
                 .in("market/Clearing.java", "cycles.references().restore(instrument);", "");
         bug(bugs, "a sell that waits at a band is never released")
+                .fromSeed(12)
                 .in("market/PriceBands.java", "firstReleased(instrument, false)", "Orders.NONE");
         bug(bugs, "a market sell needs no funds in an uncross")
                 .in("market/Executions.java", "|| !canPay(instrument, sell, price, quantity)", "");
