@@ -98,10 +98,11 @@ final class Solvency {
 
     void define(int id, Contract contract) {
         Cover cover = cover(contract.terms().quoteAssetId());
-        derivatives.put(
-                id,
-                new DerivativeRules(
-                        new Valuation(id, names.symbol(id), contract), cover, feature -> rules.has(feature)));
+        derivatives.put(id, new DerivativeRules(new Valuation(id, names.symbol(id), contract), cover, this::isInForce));
+    }
+
+    private boolean isInForce(Rules.Feature feature) {
+        return rules.has(feature);
     }
 
     /** Returns what the derivative leaves behind. */

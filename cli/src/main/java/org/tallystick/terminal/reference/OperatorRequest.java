@@ -248,13 +248,17 @@ public final class OperatorRequest {
                 e.remediedBy(confirmingWords());
             } else if (e.is(RejectReason.STALE_PRICE)) {
                 e.remediedBy("instrument", "list");
-            } else if (e.is(RejectReason.LOSS_UNPAID)) {
-                throw e.saying(
-                        e.getMessage()
-                                + "\nThe trade stands. 'tally account statement --kind debt' shows the loss, and 'tally money deposit' can compensate an account.");
             }
-            throw e;
+            throw withAdvice(e);
         }
+    }
+
+    private static CommandFailure withAdvice(CommandFailure failure) {
+        return failure.is(RejectReason.LOSS_UNPAID)
+                ? failure.saying(
+                        failure.getMessage()
+                                + "\nThe trade stands. 'tally account statement --kind debt' shows the loss, and 'tally money deposit' can compensate an account.")
+                : failure;
     }
 
     private String[] confirmingWords() {

@@ -201,7 +201,9 @@ final class LedgerEvents {
             case SettlementTermsSetDecoder.TEMPLATE_ID -> {
                 SettlementTermsSetDecoder event =
                         new SettlementTermsSetDecoder().wrapAndApplyHeader(buffer, offset, header);
-                update(event.instrumentId(), each -> each.settlementTerms = SettlementTerms.read(event));
+                update(event.instrumentId(), each -> {
+                    each.settlementTerms = SettlementTerms.read(event);
+                });
             }
             case FundingForecastDecoder.TEMPLATE_ID -> {
                 ReplicaInstrument instrument = changed(

@@ -124,7 +124,9 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     /** Prepares for the past events in a snapshot of the public feed. A later basis or upgrade must not apply to them. */
     public void beforePublicSnapshot() {
         state.isFair = false;
-        state.instruments.values().forEach(each -> each.settlementTerms = SettlementTerms.NONE);
+        for (ReplicaInstrument each : state.instruments.values()) {
+            each.settlementTerms = SettlementTerms.NONE;
+        }
     }
 
     /**

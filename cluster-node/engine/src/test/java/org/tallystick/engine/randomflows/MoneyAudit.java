@@ -117,7 +117,9 @@ final class MoneyAudit {
                 marks.put(id, event.number("price"));
                 charges.clear();
             }
-            case "LossUnpaid" -> debtChange = event.wide("due").subtract(event.wide("paid"));
+            case "LossUnpaid" -> {
+                debtChange = event.wide("due").subtract(event.wide("paid"));
+            }
             case "DebtChanged" -> changeDebt(event);
             case "TransferBooked" -> transfer(event);
             case "PositionChanged" -> change(event);
@@ -182,7 +184,9 @@ final class MoneyAudit {
             case CLOSE_OUT -> charges.put(from.ownerId, amount);
             case REFUND ->
                 require(amount.compareTo(charges.getOrDefault(to.ownerId, ZERO)) <= 0, "a refund is part of a charge");
-            case DEBT -> debtChange = amount.negate();
+            case DEBT -> {
+                debtChange = amount.negate();
+            }
             case WITHDRAWAL, PAYOUT -> totals.merge(from.assetId, amount.negate(), BigInteger::add);
             default -> {}
         }
