@@ -310,7 +310,9 @@ final class FairnessMaker extends SituationMaker {
         clearBook();
         setBands(1, 100);
         send(about("ReferencePriceRequest").with(PRICE, price));
-        flow.accept(limit(funded(other(account)), Side.SELL, price + 2 * listing.tick(), orders.quantity(listing)));
+        // An overflow makes a bad price, which is welcome, but not the wire's value for none.
+        long offer = Math.max(-Long.MAX_VALUE, price + 2 * listing.tick());
+        flow.accept(limit(funded(other(account)), Side.SELL, offer, orders.quantity(listing)));
         flow.accept(order(account, Side.BUY, OrdType.STOP, TimeInForce.GTC, 2 * listing.minQty())
                 .with(StatedTerms.NONE.with(StatedTerm.STOP_PRICE, listing.tick())));
         if (dice.percent(40)) {
