@@ -19,6 +19,7 @@ import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.consensus.ClockRule;
+import org.tallystick.node.consensus.Placement;
 import org.tallystick.node.driver.PinnedThreads;
 import org.tallystick.node.storage.StorageConfig;
 import org.tallystick.node.throttle.MessageRates;
@@ -47,6 +48,18 @@ public final class NodeSettings {
                 "none: a node alone, over shared memory",
                 "1 to 9 members",
                 "base ports of all members in the order of their ids; each takes five UDP ports in a row"),
+        SITE(
+                "site",
+                "name, or name,... for all members",
+                "none",
+                "up to 63 letters, digits and . _ - each",
+                "data centre or zone of this member; of a list, it takes the name at its memberId"),
+        PREFERRED_SITE(
+                "preferredSite",
+                "name",
+                "none",
+                "up to 63 letters, digits and . _ -",
+                "site to which leadership returns; the same on all members"),
         OPEN_NETWORK("openNetwork", "true or false", "false", "", "whether the node may listen beyond loopback"),
         REQUIRE_KEYS(
                 "requireKeys",
@@ -249,6 +262,7 @@ public final class NodeSettings {
         settings.maxBatchInterval();
         settings.warmUp();
         settings.clockRule();
+        settings.placement();
         return settings;
     }
 
@@ -265,6 +279,28 @@ public final class NodeSettings {
         return new ClockRule(
                 durationOrOff(Key.MAX_CLOCK_OFFSET, "1s", "1d").toNanos(),
                 durationOrOff(Key.MAX_CLOCK_GAP, "1m", "36500d").toNanos());
+    }
+
+    Placement placement() {
+        List<String> sites = of(
+                Key.SITE,
+                List.of(""),
+                value -> Stream.of(value.split(",", -1))
+                        .map(name -> siteName(name.strip()))
+                        .toList());
+        int index = sites.size() == 1 ? 0 : intOf(Key.MEMBER_ID, 0, 0, NodeConfig.MAX_MEMBERS - 1);
+        if (index >= sites.size()) {
+            throw new IllegalArgumentException(sources.get(Key.SITE) + ": site=" + values.get(Key.SITE)
+                    + " names no site for member " + index + ", expected one name, or one for each member");
+        }
+        return new Placement(sites.get(index), of(Key.PREFERRED_SITE, "", NodeSettings::siteName));
+    }
+
+    private static String siteName(String text) {
+        if (!Placement.isName(text)) {
+            throw new IllegalArgumentException();
+        }
+        return text;
     }
 
     private Duration durationOrOff(Key key, String least, String greatest) {

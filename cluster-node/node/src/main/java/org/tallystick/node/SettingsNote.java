@@ -24,10 +24,12 @@ public final class SettingsNote {
 
     private static final String NAME = "settings.txt";
 
-    /** These belong to one member or to one start. */
+    /** These belong to one member, to one start, or to sites that a restored cluster may not have. */
     private static final Set<NodeSettings.Key> LEFT_OUT = Set.of(
             NodeSettings.Key.FOLDER,
             NodeSettings.Key.MEMBER_ID,
+            NodeSettings.Key.SITE,
+            NodeSettings.Key.PREFERRED_SITE,
             NodeSettings.Key.NODE_KEY,
             NodeSettings.Key.LOG,
             NodeSettings.Key.ACCEPT_LOSS,
