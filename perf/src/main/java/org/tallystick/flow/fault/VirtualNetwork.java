@@ -1,9 +1,12 @@
 package org.tallystick.flow.fault;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.function.IntBinaryOperator;
 import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
 
 /**
  * A host for each node and one for the client, as network namespaces of this machine. They hang on a bridge in a
@@ -18,6 +21,7 @@ final class VirtualNetwork implements AutoCloseable {
     /** How many hosts are nodes; the client's has this number. */
     private final int nodes;
 
+    private final List<DelayedLink> links = new ArrayList<>();
     private boolean isDelayed;
 
     private VirtualNetwork(String name, int nodes) {
@@ -78,13 +82,18 @@ final class VirtualNetwork implements AutoCloseable {
     }
 
     /** Words in front of a command that is to run on a host. */
-    List<String> launcher(int host) {
+    List<String> launcher(Object host) {
         return List.of("ip", "netns", "exec", namespace(host));
     }
 
     /** Cuts nodes off from all other nodes, and from each other. The client reaches them. */
     void cutOff(List<Integer> cut) {
         drop((from, to) -> cut.contains(from) || cut.contains(to));
+    }
+
+    /** Cuts a group of nodes off from the other nodes. They reach each other, and the client reaches them. */
+    void isolate(List<Integer> group) {
+        drop((from, to) -> group.contains(from) != group.contains(to));
     }
 
     void silence(int node) {
@@ -97,7 +106,9 @@ final class VirtualNetwork implements AutoCloseable {
         for (int from = 0; from < nodes; from++) {
             for (int to = 0; to < nodes; to++) {
                 if (from != to && cut.test(from, to)) {
-                    rules.add("add rule " + CHAIN + " iifname " + port(from) + " oifname " + port(to) + " drop");
+                    String sent = "add rule " + CHAIN + " iifname " + port(from);
+                    rules.add(sent + " ip daddr " + address(to) + " drop");
+                    rules.add(sent + " arp daddr ip " + address(to) + " drop");
                 }
             }
         }
@@ -106,7 +117,7 @@ final class VirtualNetwork implements AutoCloseable {
 
     /** Loses so many of a hundred packets, wherever they go. */
     void lose(int percent) {
-        nft("add rule " + CHAIN + " meta protocol ip numgen random mod 100 < " + percent + " drop");
+        nft("add rule " + CHAIN + " iifname \"port*\" meta protocol ip numgen random mod 100 < " + percent + " drop");
     }
 
     /** Gives every link an MTU. */
@@ -121,18 +132,48 @@ final class VirtualNetwork implements AutoCloseable {
         nft("add rule " + CHAIN + " ip frag-off & 0x3fff != 0 drop");
     }
 
-    /** Delays what each host sends. */
-    void delay(int milliseconds) {
-        isDelayed = true;
+    /**
+     * Moves the hosts to sites, each with a bridge of its own and a link to every other. {@link #heal} leaves them there.
+     *
+     * @param siteOfHost the site of each node, then the client's, counted from 0
+     * @param oneWayMs the delay between two sites, of which the lower is given first
+     */
+    void spread(List<Integer> siteOfHost, IntBinaryOperator oneWayMs) {
+        for (int site = 0; site <= Collections.max(siteOfHost); site++) {
+            ip(HUB, "link", "add", bridge(site), "up", "type", "bridge");
+            for (int lower = 0; lower < site; lower++) {
+                DelayedLink link =
+                        DelayedLink.create(launcher(HUB), "wan" + lower + "-" + site, oneWayMs.applyAsInt(lower, site));
+                links.add(link);
+                plug(link.ends().get(0), lower);
+                plug(link.ends().get(1), site);
+            }
+        }
         for (int host = 0; host <= nodes; host++) {
-            tc(host, "add", "netem", "delay", milliseconds + "ms", "limit", "100000");
+            ip(HUB, "link", "set", port(host), "master", bridge(siteOfHost.get(host)));
         }
     }
 
-    /** Finds out whether this kernel can delay packets. */
+    /** A bridge forwards nothing between isolated ports, so the links form no loop and no detour. */
+    private void plug(String end, int site) {
+        ip(HUB, "link", "set", end, "master", bridge(site));
+        ip(HUB, "link", "set", end, "type", "bridge_slave", "isolated", "on");
+        ip(HUB, "link", "set", end, "up");
+    }
+
+    private static String bridge(int site) {
+        return "site" + site;
+    }
+
+    /** Delays what each host sends, until {@link #heal}. Not for hosts that are spread over sites. */
+    void delay(int milliseconds) {
+        spread(IntStream.rangeClosed(0, nodes).boxed().toList(), (one, other) -> milliseconds);
+        isDelayed = true;
+    }
+
+    /** Finds out whether this machine can delay packets. */
     void checkDelay() {
-        tc(nodes, "add", "netem", "delay", "1ms");
-        tc(nodes, "del");
+        DelayedLink.create(launcher(HUB), "probe", 1).close();
     }
 
     /** Lets all packets through again, at once. */
@@ -140,20 +181,17 @@ final class VirtualNetwork implements AutoCloseable {
         nft("flush chain " + CHAIN);
         if (isDelayed) {
             isDelayed = false;
-            IntStream.rangeClosed(0, nodes).forEach(host -> tc(host, "del"));
+            IntStream.rangeClosed(0, nodes).forEach(host -> ip(HUB, "link", "set", port(host), "master", "br0"));
+            CloseHelper.closeAll(links);
+            links.clear();
+            IntStream.rangeClosed(0, nodes).forEach(site -> ip(HUB, "link", "del", bridge(site)));
         }
-    }
-
-    private void tc(int host, String action, String... discipline) {
-        List<String> command = new ArrayList<>(launcher(host));
-        command.addAll(List.of("tc", "qdisc", action, "dev", "eth0", "root"));
-        command.addAll(List.of(discipline));
-        SystemProgram.run(command);
     }
 
     /** Removes all namespaces, and with them what is in them. */
     @Override
     public void close() {
+        CloseHelper.quietCloseAll(links);
         IntStream.rangeClosed(0, nodes).forEach(this::remove);
         remove(HUB);
     }
