@@ -16,6 +16,12 @@ public abstract class Image {
 
     public abstract int termBufferLength();
 
+    public abstract int activeTransportCount();
+
+    public long correlationId() {
+        return sessionId();
+    }
+
     public abstract boolean isClosed();
 
     public abstract int boundedControlledPoll(ControlledFragmentHandler handler, long limitPosition, int limit);

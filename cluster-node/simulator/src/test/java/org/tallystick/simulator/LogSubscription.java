@@ -16,6 +16,7 @@ final class LogSubscription extends Subscription {
     final int sessionId;
     boolean hearsLive;
     boolean hearsCatchUp;
+    boolean hasReceivedLive;
 
     /** What has arrived; null before the stream was joined. */
     Log received;
@@ -115,6 +116,11 @@ final class LogSubscription extends Subscription {
         @Override
         public long endOfStreamPosition() {
             return endOfStream;
+        }
+
+        @Override
+        public int activeTransportCount() {
+            return (hearsCatchUp ? 1 : 0) + (hasReceivedLive ? 1 : 0);
         }
 
         @Override

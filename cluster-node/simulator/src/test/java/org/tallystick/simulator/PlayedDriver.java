@@ -59,6 +59,7 @@ final class PlayedDriver extends Aeron implements Agent {
             return;
         }
         fromLeader.receive(live.log, live.sent, Long.MAX_VALUE, most);
+        fromLeader.hasReceivedLive = true;
         live.hasListener = true;
         live.sent = Math.max(live.sent, fromLeader.received.end());
     }

@@ -213,6 +213,10 @@ final class TermAdoption {
         }
     }
 
+    void onCopyExtended(long nowNs) {
+        progressNs = nowNs;
+    }
+
     private boolean acknowledgeAdoption() {
         acknowledgement
                 .leadershipTermId(leaderTerm)

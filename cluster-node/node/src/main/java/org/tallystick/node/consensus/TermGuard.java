@@ -38,6 +38,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.node.internal.AgentThreads;
+import org.tallystick.node.internal.CatchUpInternals;
 import org.tallystick.node.internal.ElectionInternals;
 
 /**
@@ -61,6 +62,8 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     private final Set<GuardRule> rules;
     private ElectionInternals aeron;
     private TermAdoption adoption;
+    private CatchUpInternals replays;
+    private CatchUp catchUp;
     private long[] toldNs;
 
     /** Null unless the member has started empty, and lacks the cluster's log. */
@@ -128,6 +131,8 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     public void install(Agent agent) {
         aeron = new ElectionInternals(agent, context, this);
         adoption = new TermAdoption(context, aeron, correctTerms, rules);
+        replays = new CatchUpInternals(agent);
+        catchUp = new CatchUp(context, aeron, replays, adoption);
         toldNs = new long[aeron.members.length];
         clockGuard = clocks == null ? null : new ClockGuard(context, aeron, adoption, clocks);
     }
@@ -166,6 +171,9 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
         if (lastPhase.isFollowing() && phase == ElectionPhase.BEGINNING && rules.contains(TIME_FOR_ANOTHER_CANDIDATE)) {
             avoidedTerm = adoption.leaderTerm();
             avoidedUntilNs = nowNs + context.leaderHeartbeatTimeoutNs();
+        }
+        if (phase != ElectionPhase.CLOSED) {
+            catchUp.update(state(), nowNs);
         }
         lastPhase = phase;
     }
@@ -265,6 +273,9 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     }
 
     private void onLeader(long term, int leaderId) {
+        if (lastPhase == ElectionPhase.COPYING) {
+            catchUp.onHeartbeat(term, nowNs);
+        }
         if (term < adoption.knownTerm() && rules.contains(NO_EARLIER_LEADER)) {
             if (tellTerm(leaderId)) {
                 context.countedErrorHandler()
@@ -315,6 +326,10 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
         if (acknowledgement.flags() == TermAdoption.ADOPTED_FLAG && follower != null) {
             // Aeron begins the live log once a majority names its term. This follower would miss the first entry.
             follower.leadershipTermId(Aeron.NULL_VALUE);
+        }
+        if (follower != null && follower.catchupReplaySessionId() != Aeron.NULL_VALUE && acknowledgement.flags() == 0) {
+            // The follower has ended its catch-up by itself.
+            replays.stopReplay(follower);
         }
     }
 
