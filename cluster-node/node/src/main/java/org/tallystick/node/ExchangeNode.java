@@ -273,6 +273,7 @@ public final class ExchangeNode implements Agent {
             schedule.poll(nowNs);
             if (clock.isDue(nowNs)) {
                 parts.lookAtClock(nowNs);
+                parts.publishCatchUp();
                 if (scrubber != null) {
                     scrubber.onCommands(commands(), nowNs);
                 }

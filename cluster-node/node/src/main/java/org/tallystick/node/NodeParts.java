@@ -15,6 +15,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -29,10 +30,12 @@ import org.tallystick.node.access.ArchiveGuard;
 import org.tallystick.node.access.IngressGuard;
 import org.tallystick.node.capacity.EverySecond;
 import org.tallystick.node.consensus.BlockReporter;
+import org.tallystick.node.consensus.CatchUpWatch;
 import org.tallystick.node.consensus.LogGuard;
 import org.tallystick.node.consensus.OwnConnection;
 import org.tallystick.node.consensus.RulesStatement;
 import org.tallystick.node.consensus.TermGuard;
+import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.driver.CrowdedSockets;
 import org.tallystick.node.driver.DriverRounds;
 import org.tallystick.node.driver.LastDatagrams;
@@ -99,6 +102,9 @@ final class NodeParts {
     private MemoryReporter memory;
     private RulesStatement rules;
 
+    /** Null for another service, and for a node that is alone. */
+    private Runnable catchUpCounters;
+
     NodeParts(
             ExchangeNode node,
             ServiceFactory otherService,
@@ -152,6 +158,23 @@ final class NodeParts {
         if (node.clock().look(nowNs, termId) && isStartedAnew && !node.isLeader()) {
             throw failStop.fail("the check of its clock", new StartAnewException("the system clock was set"));
         }
+    }
+
+    void publishCatchUp() {
+        if (catchUpCounters != null) {
+            catchUpCounters.run();
+        }
+    }
+
+    private void watchCatchUps(TermGuard guard) {
+        CatchUpWatch watch = new CatchUpWatch(
+                config.buffers().logTermLength(),
+                config.heartbeatTimeout().toNanos(),
+                log,
+                node.gate().throttle()::limitLog);
+        guard.watch(watch);
+        ObjLongConsumer<NodeCounter> counters = exchangeService::setCounter;
+        catchUpCounters = () -> watch.publish(counters);
     }
 
     boolean isInElection() {
@@ -306,6 +329,7 @@ final class NodeParts {
                 storage::correctTerms);
         consensus.clusterClock(node.clock().clocks.clock);
         if (otherService == null && consensus.dutyCycleTracker() instanceof TermGuard guard) {
+            watchCatchUps(guard);
             node.clock().clocks.attachTo(guard);
         }
         if (storage.isCatchingUp()) {

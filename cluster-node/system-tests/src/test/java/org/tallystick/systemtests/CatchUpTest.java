@@ -1,6 +1,7 @@
 package org.tallystick.systemtests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
@@ -23,8 +24,6 @@ class CatchUpTest {
     /** Ten of them exceed the heartbeat timeout. */
     private static final Duration LONG_ROUND_TRIP = Duration.ofMillis(200);
 
-    private static final long STEADY_INTERVAL_NS = 2_000_000;
-
     @RegisterExtension
     final DistantHost network = new DistantHost();
 
@@ -41,7 +40,8 @@ class CatchUpTest {
 
     @Test
     void shouldRejoinFromAfarAfterAPartitionARestartAndALostDisk() {
-        start("4m", STEADY_INTERVAL_NS);
+        start("4m");
+        setRate(500);
         // The former leader has uncommitted log to cut, and the empty member a whole term to copy.
         moveAway(cluster.awaitLeader(), LONG_ROUND_TRIP);
         network.cut();
@@ -60,13 +60,39 @@ class CatchUpTest {
 
     @Test
     void shouldRejoinAtFullRate() {
-        start("16m", 0);
+        start("16m");
         member = cluster.follower();
         restartAfter(150_000);
         assertNothingLost();
     }
 
-    private void start(String logTermLength, long orderIntervalNs) {
+    @Test
+    void shouldSlowTheLeaderForAMemberWhoseWindowIsTooSmall() {
+        // The replay moves at most 128 KiB in a round trip, and the orders add more.
+        start("256k");
+        int leader = cluster.awaitLeader();
+        moveAway(cluster.follower(), LONG_ROUND_TRIP);
+        cluster.stopNode(member);
+        setRate(6_000);
+        trade(3_000);
+        cluster.node(member).start();
+
+        tradeUntil(
+                "the member logs its progress",
+                () -> cluster.node(member).said().contains("bytes behind"));
+        awaitReturn();
+
+        assertTrue(cluster.node(leader).said().contains("limits its intake"));
+        tradeUntil("the limit ends", () -> cluster.node(leader).said().contains("is lifted"));
+        assertNothingLost();
+    }
+
+    private void setRate(int ordersPerSecond) {
+        intervalNs = 1_000_000_000L / ordersPerSecond;
+        dueNs = System.nanoTime();
+    }
+
+    private void start(String logTermLength) {
         List<NodeHost> hosts = Stream.of("127.0.0.2", "127.0.0.3", "127.0.0.4")
                 .map(address -> new NodeHost(address, List.of(), List.of()))
                 .toList();
@@ -75,7 +101,6 @@ class CatchUpTest {
                 config -> config.hosts(hosts).durability(Durability.DISK).setting("logTermLength", logTermLength));
         client = cluster.client();
         session = client.openMarket();
-        intervalNs = orderIntervalNs;
     }
 
     private void moveAway(int id, Duration roundTrip) {
@@ -103,7 +128,7 @@ class CatchUpTest {
         client.await(what, () -> {
             while (System.nanoTime() - dueNs >= 0 && offer()) {
                 sent++;
-                dueNs = System.nanoTime() + intervalNs;
+                dueNs += intervalNs;
             }
             return condition.getAsBoolean();
         });

@@ -3,6 +3,7 @@ package org.tallystick.node.consensus;
 import io.aeron.Aeron;
 import io.aeron.AeronCounters;
 import io.aeron.Image;
+import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import org.agrona.concurrent.status.CountersReader;
@@ -24,6 +25,9 @@ final class CatchUp {
      */
     private static final int LONGEST_HANDSHAKE = 8;
 
+    /** Aeron's flag of an acknowledgement during a catch-up. */
+    private static final short CATCHING_UP = 1;
+
     private static final long NO_TARGET = Aeron.NULL_VALUE;
     private static final int REPLAY_AND_LIVE = 2;
     private static final int MOST_NEAR_LIVE = 32 << 20;
@@ -32,6 +36,9 @@ final class CatchUp {
     private final ElectionInternals election;
     private final CatchUpInternals aeron;
     private final TermAdoption adoption;
+
+    /** Null where the guard runs outside a node. */
+    private final CatchUpWatch watch;
 
     private ElectionState state = ElectionState.INIT;
     private long target = NO_TARGET;
@@ -42,11 +49,13 @@ final class CatchUp {
             ConsensusModule.Context context,
             ElectionInternals election,
             CatchUpInternals aeron,
-            TermAdoption adoption) {
+            TermAdoption adoption,
+            CatchUpWatch watch) {
         this.context = context;
         this.election = election;
         this.aeron = aeron;
         this.adoption = adoption;
+        this.watch = watch;
     }
 
     /** The lag at which Aeron adds the live log. The leader can still retransmit twice as much. */
@@ -54,7 +63,7 @@ final class CatchUp {
         return Math.min(termLength / 4, MOST_NEAR_LIVE);
     }
 
-    /** Runs before each step of an election. */
+    /** Runs before each round and after each message. */
     void update(ElectionState current, long nowNs) {
         if (current != state) {
             state = current;
@@ -62,15 +71,54 @@ final class CatchUp {
             if (state == ElectionState.FOLLOWER_LOG_REPLICATION) {
                 copyStartNs = nowNs;
                 copyStartPosition = election.logEnd.get();
+            } else if (state == ElectionState.CLOSED && watch != null) {
+                watch.meter.onElectionClosed(nowNs);
             }
         }
         if (state == ElectionState.FOLLOWER_CATCHUP && aeron.listensToLiveLog()) {
             merge();
         }
+        if (watch != null) {
+            watch.intake.update(state != ElectionState.CLOSED, nowNs);
+            if (state != ElectionState.CLOSED) {
+                measure(nowNs);
+            }
+        }
+    }
+
+    private void measure(long nowNs) {
+        ElectionPhase phase = ElectionPhase.of(state);
+        boolean isApplying = phase == ElectionPhase.REPLAYING || phase == ElectionPhase.JOINING;
+        watch.meter.update(
+                isApplying, isApplying ? context.commitPositionCounter().getPlain() : election.logEnd.get(), nowNs);
+    }
+
+    /** On the leader, after Aeron has noted the follower's position. */
+    void onAcknowledgement(ClusterMember follower, short flags, long nowNs) {
+        if (flags == 0) {
+            if (follower.catchupReplaySessionId() != Aeron.NULL_VALUE) {
+                aeron.stopReplay(follower);
+            }
+            if (watch != null) {
+                watch.intake.onJoined(follower.id(), nowNs);
+            }
+        } else if (flags == CATCHING_UP && watch != null) {
+            watch.intake.onProgress(
+                    follower.id(),
+                    follower.logPosition(),
+                    context.commitPositionCounter().getPlain(),
+                    nowNs);
+        }
     }
 
     /** Each heartbeat of the leader extends the handshake of a copy, so a dead leader is noticed as soon as ever. */
-    void onHeartbeat(long term, long nowNs) {
+    void onHeartbeat(long term, long committed, long nowNs) {
+        if (state == ElectionState.CLOSED || term < adoption.knownTerm()) {
+            return;
+        }
+        if (watch != null) {
+            watch.meter.onLeader(committed, nowNs);
+        }
         long timeoutNs = context.leaderHeartbeatTimeoutNs();
         if (state == ElectionState.FOLLOWER_LOG_REPLICATION
                 && term == adoption.leaderTerm()

@@ -62,8 +62,8 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     private final Set<GuardRule> rules;
     private ElectionInternals aeron;
     private TermAdoption adoption;
-    private CatchUpInternals replays;
     private CatchUp catchUp;
+    private CatchUpWatch catchUpWatch;
     private long[] toldNs;
 
     /** Null unless the member has started empty, and lacks the cluster's log. */
@@ -122,6 +122,11 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
         empty = member;
     }
 
+    /** Reports catch-ups, and lets a leader limit its intake for them. Call it before the guard is installed. */
+    public void watch(CatchUpWatch watch) {
+        catchUpWatch = watch;
+    }
+
     /** Lets the member compare its clock with the others', before the guard is installed. */
     void compare(MemberClocks known) {
         clocks = known;
@@ -131,8 +136,7 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     public void install(Agent agent) {
         aeron = new ElectionInternals(agent, context, this);
         adoption = new TermAdoption(context, aeron, correctTerms, rules);
-        replays = new CatchUpInternals(agent);
-        catchUp = new CatchUp(context, aeron, replays, adoption);
+        catchUp = new CatchUp(context, aeron, new CatchUpInternals(agent), adoption, catchUpWatch);
         toldNs = new long[aeron.members.length];
         clockGuard = clocks == null ? null : new ClockGuard(context, aeron, adoption, clocks);
     }
@@ -172,9 +176,7 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
             avoidedTerm = adoption.leaderTerm();
             avoidedUntilNs = nowNs + context.leaderHeartbeatTimeoutNs();
         }
-        if (phase != ElectionPhase.CLOSED) {
-            catchUp.update(state(), nowNs);
-        }
+        catchUp.update(state(), nowNs);
         lastPhase = phase;
     }
 
@@ -225,6 +227,7 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     }
 
     private void onCommit(long term, int leaderId) {
+        catchUp.onHeartbeat(term, commitPosition.logPosition(), nowNs);
         if (empty == null || empty.onCommit(leaderId, term, commitPosition.logPosition())) {
             onLeader(term, leaderId);
         }
@@ -232,6 +235,7 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
 
     private void onAnnouncement(NewLeadershipTermDecoder announcement) {
         long term = announcement.leadershipTermId();
+        catchUp.onHeartbeat(term, announcement.commitPosition(), nowNs);
         if (empty != null && !empty.onAnnouncement(announcement.leaderMemberId(), term, announcement.logPosition())) {
             return;
         }
@@ -273,9 +277,6 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     }
 
     private void onLeader(long term, int leaderId) {
-        if (lastPhase == ElectionPhase.COPYING) {
-            catchUp.onHeartbeat(term, nowNs);
-        }
         if (term < adoption.knownTerm() && rules.contains(NO_EARLIER_LEADER)) {
             if (tellTerm(leaderId)) {
                 context.countedErrorHandler()
@@ -327,9 +328,8 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
             // Aeron begins the live log once a majority names its term. This follower would miss the first entry.
             follower.leadershipTermId(Aeron.NULL_VALUE);
         }
-        if (follower != null && follower.catchupReplaySessionId() != Aeron.NULL_VALUE && acknowledgement.flags() == 0) {
-            // The follower has ended its catch-up by itself.
-            replays.stopReplay(follower);
+        if (follower != null) {
+            catchUp.onAcknowledgement(follower, acknowledgement.flags(), nowNs);
         }
     }
 

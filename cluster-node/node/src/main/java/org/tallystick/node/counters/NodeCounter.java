@@ -19,6 +19,13 @@ public enum NodeCounter {
     EVENT_SEQUENCE(3, "event_sequence", "Sequence number of the last event."),
     LOG_POSITION(0, "log_position_bytes", "Position of the log up to which it is applied."),
     LOG_LAG(1, "log_lag_bytes", "Log that is committed and not yet applied."),
+    CATCH_UP_BEHIND(
+            200, "catch_up_behind_bytes", "How far a member that catches up is behind its leader; otherwise 0."),
+    CATCH_UP_GAIN(201, "catch_up_gain_bytes_per_second", "How fast that distance shrinks; negative if it grows."),
+    CATCH_UP_INTAKE_LIMIT(
+            202,
+            "catch_up_intake_limit_bytes_per_second",
+            "The leader's limit on the log's growth, for a member that catches up; otherwise 0."),
     EVENT_RECORDING_LAG(4, "event_recording_lag_bytes", "Event stream that the archive has not recorded yet."),
     RING_BYTES(9, "ring_bytes", "Memory that the report rings use."),
     RING_BYTES_BOUND(10, "ring_bytes_bound", "Most memory that they can use."),
@@ -167,7 +174,7 @@ public enum NodeCounter {
     public static final int FIRST_TYPE_ID = 7100;
 
     /** Highest type id that is kept for counters of a node. */
-    public static final int LAST_TYPE_ID = 7299;
+    public static final int LAST_TYPE_ID = 7399;
 
     /** Value of a counter of something that the node does not know, or that has not been yet. */
     public static final long UNKNOWN = -1;

@@ -24,6 +24,7 @@ import org.tallystick.engine.session.ReportBacklogs;
 import org.tallystick.node.FailStop;
 import org.tallystick.node.NodeStorage;
 import org.tallystick.node.access.Gate;
+import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.driver.DriverNotices;
 import org.tallystick.node.memory.MemoryWatch;
 import org.tallystick.node.storage.EventStreamPoint;
@@ -325,6 +326,14 @@ public final class ExchangeService implements ClusteredService {
     /** Call it before the service starts. */
     public void reportTimesTo(TimeListener listener) {
         times = listener;
+    }
+
+    /** Sets a counter that the service never writes, from any thread. It does nothing before the service has started. */
+    public void setCounter(NodeCounter counter, long value) {
+        ServiceWatch started = watch;
+        if (started != null) {
+            started.set(counter, value);
+        }
     }
 
     public void onStall() {

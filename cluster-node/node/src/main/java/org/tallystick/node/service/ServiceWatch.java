@@ -104,6 +104,10 @@ final class ServiceWatch {
         memory.publish(counters);
     }
 
+    void set(NodeCounter counter, long value) {
+        counters.set(counter, value);
+    }
+
     void onStall() {
         counters.set(NodeCounter.STALLS, ++stalls);
     }

@@ -20,6 +20,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.Rules;
 import org.tallystick.node.capacity.ClientCapacity;
+import org.tallystick.node.counters.CatchUpProgress;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.CountersFile;
 import org.tallystick.node.counters.NodeCounter;
@@ -82,6 +83,7 @@ public record StatusReader(int id, CounterValues counters) {
         String warning = Stream.concat(
                         Stream.of(warnings),
                         Stream.of(
+                                catchingUp(state),
                                 MemoryAdvice.shortage(counters),
                                 ClientCapacity.shortage(counters),
                                 unreconciled(),
@@ -118,6 +120,23 @@ public record StatusReader(int id, CounterValues counters) {
 
     private <T> T known(NodeCounter counter, LongFunction<T> type) {
         return counters.get(counter) == NodeCounter.UNKNOWN ? null : type.apply(counters.get(counter));
+    }
+
+    private String catchingUp(NodeStatus.State state) {
+        CatchUpProgress progress = catchUp(state);
+        if (progress != null) {
+            return progress.describe();
+        }
+        return counters.get(NodeCounter.CATCH_UP_INTAKE_LIMIT) > 0
+                ? "limits its intake, so that a member can catch up"
+                : null;
+    }
+
+    /** The counters trail the end of an election, and stand still in a paused process. */
+    private CatchUpProgress catchUp(NodeStatus.State state) {
+        return state == NodeStatus.State.ELECTION || state == NodeStatus.State.WAITING
+                ? CatchUpProgress.read(counters)
+                : null;
     }
 
     private String withoutBudget() {

@@ -87,6 +87,11 @@ final class CommitWindow {
         return applied;
     }
 
+    /** The end of the newest entry. */
+    long position() {
+        return positions[tail - 1 & ENTRIES - 1];
+    }
+
     void admit(int cost) {
         admitted += cost;
     }

@@ -217,9 +217,12 @@ public final class Throttle {
 
     /** Whether a participant may append without waiting for a turn. */
     private boolean mayPass(Allowance sender) {
-        return !isContended && window.isOpen()
-                || isAlone(sender)
+        return (!isContended && window.isOpen() || isAlone(sender)) && isWithinPace()
                 || usage.isLight(sender) && sender.backlog(window) < LIGHT_BACKLOG;
+    }
+
+    private boolean isWithinPace() {
+        return link.pace == null || !link.pace.isExceeded(window.position(), nowNs);
     }
 
     private boolean isAlone(Allowance sender) {
@@ -274,7 +277,7 @@ public final class Throttle {
 
     /** Light participants may keep the window full, so one turn is always in flight beside them. */
     private boolean hasTurn(Allowance sender) {
-        return window.isOpen() || window.applied() >= releasedEnd || isAlone(sender);
+        return (window.isOpen() || window.applied() >= releasedEnd || isAlone(sender)) && isWithinPace();
     }
 
     /** False if the log takes no more; then the turn continues in the next round. */

@@ -36,6 +36,9 @@ public final class ThrottleLink {
     /** Whether held messages have entered the log since {@link #takeWork}. */
     boolean hasReleased;
 
+    /** Null unless the log's growth is limited. */
+    LogPace pace;
+
     private final Queue<Consumer<Senders>> changes = new ConcurrentLinkedQueue<>();
     private final AtomicLong appliedPosition = new AtomicLong();
 
@@ -200,5 +203,10 @@ public final class ThrottleLink {
         for (Consumer<Senders> change = changes.poll(); change != null; change = changes.poll()) {
             change.accept(senders);
         }
+    }
+
+    /** Holds busy participants while the log grows faster than this; 0 ends that. On the consensus module's thread. */
+    public void limitLog(long bytesPerSecond) {
+        pace = bytesPerSecond == 0 ? null : new LogPace(bytesPerSecond);
     }
 }
