@@ -30,6 +30,7 @@ import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.storage.LogsComparison;
 import org.tallystick.node.storage.RecordsComparison;
+import org.tallystick.terminal.console.CatchUpStatus;
 import org.tallystick.terminal.console.ClockStatus;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.PlainWriter;
@@ -437,6 +438,7 @@ final class ClusterViewCommands {
                     each.put("uptimeMs", node.uptime().toMillis());
                 }
                 ClockStatus.put(each, node.clocks());
+                CatchUpStatus.put(each, node);
                 putNumber(each, "rulesVersion", node.market().rulesVersion());
                 putNumber(each, "knownRulesVersion", node.market().knownRulesVersion());
                 node.market()

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.tallystick.archive.internal.TextTable;
+import org.tallystick.terminal.console.CatchUpStatus;
 import org.tallystick.terminal.console.ClockStatus;
 import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine.Command;
@@ -95,8 +96,11 @@ final class VenueStatusCommand extends VenueJob {
                     .put("log", part.log().toString());
             if (part.isNode()) {
                 watch.cluster(part.shard())
-                        .ifPresent(cluster -> ClockStatus.put(
-                                row, cluster.nodes().get(part.index()).clocks()));
+                        .map(cluster -> cluster.nodes().get(part.index()))
+                        .ifPresent(node -> {
+                            ClockStatus.put(row, node.clocks());
+                            CatchUpStatus.put(row, node);
+                        });
             }
         }
         return all;

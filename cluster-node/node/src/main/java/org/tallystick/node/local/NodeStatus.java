@@ -3,6 +3,7 @@ package org.tallystick.node.local;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import org.tallystick.node.counters.CatchUpProgress;
 import org.tallystick.node.storage.ScrubNote;
 
 /**
@@ -24,6 +25,7 @@ import org.tallystick.node.storage.ScrubNote;
  * @param uptime          of its process
  * @param warning         what an operator should know though the node runs, in one line; null for nothing
  * @param clocks          its clock and its engine time
+ * @param catchUp         its progress while it catches up with the leader; otherwise null
  */
 public record NodeStatus(
         int id,
@@ -40,10 +42,47 @@ public record NodeStatus(
         long diskBytes,
         Duration uptime,
         String warning,
-        Clocks clocks) {
+        Clocks clocks,
+        CatchUpProgress catchUp) {
 
     /** Where there is no number. */
     public static final long NONE = -1;
+
+    /** Of a node that is not catching up. */
+    public NodeStatus(
+            int id,
+            long pid,
+            State state,
+            Role role,
+            long term,
+            long commitPosition,
+            long logPosition,
+            long eventPosition,
+            long connections,
+            long snapshots,
+            Market market,
+            long diskBytes,
+            Duration uptime,
+            String warning,
+            Clocks clocks) {
+        this(
+                id,
+                pid,
+                state,
+                role,
+                term,
+                commitPosition,
+                logPosition,
+                eventPosition,
+                connections,
+                snapshots,
+                market,
+                diskBytes,
+                uptime,
+                warning,
+                clocks,
+                null);
+    }
 
     /** Of a node that does not tell its clocks. */
     public NodeStatus(

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.node.counters.CatchUpProgress;
 import org.tallystick.node.local.NodeStatus;
 
 /** A member's status response: lines of a name and a value, then an empty line. A reader ignores unknown names. */
@@ -29,6 +30,8 @@ final class MemberAnswer {
     private static final int MAX_VALUE_LENGTH = 1024;
     private static final String USED = "used_";
     private static final String STATE = "state";
+    private static final String BEHIND = "catchUpBehindBytes";
+    private static final String GAIN = "catchUpGainBytesPerSecond";
     private static final String END = "\n\n";
 
     private final Map<String, String> values = new LinkedHashMap<>();
@@ -71,6 +74,9 @@ final class MemberAnswer {
         put(
                 "engineAheadMs",
                 clocks.engineAhead() == null ? null : clocks.engineAhead().toMillis());
+        if (node.catchUp() != null) {
+            put(BEHIND, node.catchUp().behindBytes()).put(GAIN, node.catchUp().gainBytesPerSecond());
+        }
         return put("pid", node.pid())
                 .put("role", node.role())
                 .put("term", node.term())
@@ -121,7 +127,8 @@ final class MemberAnswer {
                 new NodeStatus.Clocks(
                         told("clockOffsetMs", Duration::ofMillis),
                         told("engineTimeMs", Instant::ofEpochMilli),
-                        told("engineAheadMs", Duration::ofMillis)));
+                        told("engineAheadMs", Duration::ofMillis)),
+                told(BEHIND, behind -> new CatchUpProgress(behind, number(GAIN))));
     }
 
     private <T> T told(String name, LongFunction<T> type) {

@@ -115,7 +115,8 @@ public record StatusReader(int id, CounterValues counters) {
                 new NodeStatus.Clocks(
                         known(NodeCounter.CLOCK_OFFSET, micros -> Duration.of(micros, ChronoUnit.MICROS)),
                         known(NodeCounter.ENGINE_TIME, Instant::ofEpochMilli),
-                        known(NodeCounter.ENGINE_TIME_AHEAD, Duration::ofMillis)));
+                        known(NodeCounter.ENGINE_TIME_AHEAD, Duration::ofMillis)),
+                catchUp(state));
     }
 
     private <T> T known(NodeCounter counter, LongFunction<T> type) {

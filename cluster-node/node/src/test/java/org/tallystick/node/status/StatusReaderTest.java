@@ -1,10 +1,12 @@
 package org.tallystick.node.status;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.tallystick.node.counters.CatchUpProgress;
 import org.tallystick.node.counters.CounterTable;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.local.NodeStatus;
@@ -24,6 +26,23 @@ class StatusReaderTest {
     @Test
     void shouldNotWarnBeforeGenesis() {
         assertNull(warningUnder(0));
+    }
+
+    @Test
+    void shouldReportACatchUpAlsoOverTheNetwork() {
+        CounterTable counters = new CounterTable()
+                .with(NodeCounter.CATCH_UP_BEHIND, 0, 0, 5_000)
+                .with(NodeCounter.CATCH_UP_GAIN, 0, 0, -20);
+        StatusReader reader = new StatusReader(0, counters.read(0));
+        NodeStatus local = reader.status(1, NodeStatus.State.ELECTION, 0, Duration.ZERO);
+
+        NodeStatus remote = MemberAnswer.parse(
+                        MemberAnswer.of(0, 3, local.state()).add(local).encode())
+                .status();
+
+        assertEquals(new CatchUpProgress(5_000, -20), remote.catchUp());
+        assertEquals("catching up: 5,000 bytes behind, not gaining", remote.warning());
+        assertNull(reader.status(1, NodeStatus.State.UP, 0, Duration.ZERO).catchUp());
     }
 
     private static String warningUnder(int rulesVersion) {
