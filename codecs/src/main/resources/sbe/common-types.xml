@@ -194,6 +194,7 @@
         <validValue name="POSITION_LIMIT" description="It would have exceeded a position limit" sinceVersion="3">24</validValue>
       <validValue name="AMENDED" description="It does not fit its instrument's new tick size, lot size or maximum quantity" sinceVersion="3">25</validValue>
       <validValue name="DELISTED" description="Its instrument was delisted" sinceVersion="3">26</validValue>
+        <validValue name="TAKEOVER" description="It came from a backup, and the operator opened the market without it" sinceVersion="4">27</validValue>
     </enum>
     <enum name="RejectReason" encodingType="uint8" description="Why something was rejected; one list for all messages">
         <validValue name="NONE" description="Not rejected">0</validValue>
@@ -324,6 +325,8 @@
       <validValue name="OTHER_GENERATION" description="A shard was restored after the command was prepared" sinceVersion="3">181</validValue>
       <validValue name="CLOCK_NOT_AHEAD" description="Engine time is not ahead of the clock" sinceVersion="3">179</validValue>
         <validValue name="LOSS_UNPAID" description="The trade cannot be busted, because one of its accounts has since left a loss unpaid" sinceVersion="4">182</validValue>
+        <validValue name="SITE_CLOSED" description="The exchange has moved to another site, and is closed until an operator opens it" sinceVersion="4">183</validValue>
+        <validValue name="SITE_RETIRED" description="Another site has taken over the exchange. This one can only be read" sinceVersion="4">184</validValue>
     </enum>
 
     <type name="ClOrdText" primitiveType="char" length="36" characterEncoding="US-ASCII" description="Text id of an order: printable ASCII, padded with zero bytes; empty where it has none"/>
@@ -601,6 +604,13 @@
         <validValue name="UNPAID" description="The account left a loss unpaid">1</validValue>
         <validValue name="REPAID" description="It was taken from the available balance, in whole or in part">2</validValue>
         <validValue name="WRITTEN_OFF" description="The account has nothing left in the asset">3</validValue>
+    </enum>
+
+    <enum name="SiteState" encodingType="uint8" description="Whether a cluster may run the exchange">
+        <validValue name="OPEN" description="It trades and pays">0</validValue>
+        <validValue name="CLOSED" description="It has taken over, and waits for the operator">1</validValue>
+        <validValue name="OPENING" description="It is cancelling the restored orders, and opens after the last">2</validValue>
+        <validValue name="RETIRED" description="Another has taken over">3</validValue>
     </enum>
 
     <enum name="OutsidePrice" encodingType="uint8" description="An external price, which is given to the exchange">

@@ -1371,4 +1371,19 @@
         <field name="requestKind" id="372" type="uint8"/>
         <field name="requestText" id="5201" type="ClOrdText"/>
     </sbe:message>
+
+    <sbe:message name="OpenRequest" id="54" sinceVersion="4" description="Client: an operator opens the market after a takeover. Not sequenced, and valid under all versions of the rules. Answered by OpenAck, or by MessageReject with NOT_ALLOWED_IN_PHASE if it is open">
+        <field name="keepOrders" id="6803" type="uint8" description="1 to keep the restored orders, 0 to cancel them"/>
+    </sbe:message>
+
+    <sbe:message name="OpenAck" id="55" sinceVersion="4" description="Exchange: the market has opened, or opens when the restored orders are cancelled">
+        <field name="restoredOrders" id="6804" type="Count" description="Live orders when the request arrived"/>
+        <field name="siteState" id="6802" type="SiteState"/>
+    </sbe:message>
+
+    <sbe:message name="Retirement" id="56" sinceVersion="4" description="Node: it has verified the signed mark of a later takeover. Not sequenced, and valid under all versions of the rules">
+        <field name="clusterId" id="5020" type="Hash64"/>
+        <field name="takeoverId" id="6800" type="Count"/>
+        <field name="restoredSeq" id="6801" type="Count" description="The last event that the new site has restored"/>
+    </sbe:message>
 </sbe:messageSchema>

@@ -570,4 +570,9 @@
     <sbe:message name="TaggedTermTypes" id="99" sinceVersion="2" description="Never written. The generator skips an enumeration that no message has, so this one has those of the tagged attributes">
         <field name="contingencyType" id="1" type="ContingencyType"/>
     </sbe:message>
+
+    <sbe:message name="SiteRecord" id="87" sinceVersion="4" description="Only after a takeover or a retirement">
+        <field name="takeoverId" id="6800" type="Count" description="Of the latest takeover in this history, 0 for none"/>
+        <field name="siteState" id="6802" type="SiteState"/>
+    </sbe:message>
 </sbe:messageSchema>

@@ -28,6 +28,7 @@ final class ClientMessages {
             Map.entry("clientSeq", from1(MAX_SEQUENCE)),
             Map.entry("sessionId", ID),
             Map.entry("allParticipants", new ValueRange(0, 1)),
+            Map.entry("keepOrders", new ValueRange(0, 1)),
             Map.entry("listOnly", new ValueRange(0, 1)),
             Map.entry("writeOff", new ValueRange(0, 1)),
             Map.entry("SessionNote.numbers", new ValueRange(0, MessageLimits.MAX_NOTE_NUMBERS)),

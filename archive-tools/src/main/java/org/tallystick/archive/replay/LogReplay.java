@@ -298,7 +298,7 @@ public final class LogReplay implements AutoCloseable {
             case CONNECTION_CLOSED -> engine.onConnectionClose(connectionId, timeNs, position);
             case MESSAGE -> applyMessage(connectionId, timeNs, position, bytes);
             case TIMER -> engine.onTimer(timeNs, position);
-            case RESTORE -> engine.onRestore(timeNs, position, entry.isShard());
+            case RESTORE -> engine.onRestore(timeNs, position, entry.isShard(), entry.takeoverId());
             case NEW_TERM -> engine.onNewTerm(timeNs, position);
             case ACTION -> {
                 // The exchange does not see it.

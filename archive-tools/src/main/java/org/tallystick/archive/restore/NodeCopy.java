@@ -84,12 +84,12 @@ final class NodeCopy implements AutoCloseable {
         return log != null && log.startPosition() == span.logFrom() && log.stopPosition() == markedEnd(span);
     }
 
-    /** Whether the restore that a folder {@link #holds} was that of a shard. */
-    static boolean isOfShard(Path folder, RecordSpan span) {
+    /** Whether the restore that a folder {@link #holds} was of this kind. */
+    static boolean isMarked(Path folder, RecordSpan span, boolean isShard, long takeoverId) {
         NodeFolder node = NodeFolder.open(folder);
         try (LogReader reader = new LogReader(node.frames(node.log(), span.logTo(), Long.MAX_VALUE))) {
             LogEntry marker = new LogEntry();
-            return reader.next(marker) && marker.isShard();
+            return reader.next(marker) && marker.isShard() == isShard && marker.takeoverId() == takeoverId;
         }
     }
 
@@ -136,9 +136,9 @@ final class NodeCopy implements AutoCloseable {
     }
 
     /** Copies a backup, and ends its log with the entry that begins a new generation. */
-    void restore(RecordSpan span, boolean isShard, JobProgress progress) throws IOException {
+    void restore(RecordSpan span, boolean isShard, long takeoverId, JobProgress progress) throws IOException {
         long timeNs = span.lastEntryTimeNs();
-        write(span, markedEnd(span), termId -> RestoreMarker.encode(termId, timeNs, isShard), progress);
+        write(span, markedEnd(span), termId -> RestoreMarker.encode(termId, timeNs, isShard, takeoverId), progress);
     }
 
     private void write(RecordSpan span, long logEnd, LongFunction<DirectBuffer> marker, JobProgress progress)

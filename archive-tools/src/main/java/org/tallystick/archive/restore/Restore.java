@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.CloseHelper;
 import org.tallystick.archive.source.JobProgress;
+import org.tallystick.engine.session.Generations;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.storage.CopyNote;
 import org.tallystick.node.storage.DataFolder;
@@ -53,11 +54,19 @@ public final class Restore {
      */
     public static void run(List<NodeConfig> members, RecordSpan span, boolean isShard, JobProgress progress)
             throws IOException {
+        run(members, span, isShard, Generations.PLAIN_RESTORE, progress);
+    }
+
+    /** The same for a takeover, whose id must also be the same for all members. */
+    public static void run(
+            List<NodeConfig> members, RecordSpan span, boolean isShard, long takeoverId, JobProgress progress)
+            throws IOException {
         checkEmpty(members.stream().map(NodeConfig::folder).toList(), span);
         List<NodeCopy> copies = new ArrayList<>();
         try {
             for (NodeConfig member : members) {
-                if (!NodeCopy.holds(member.folder(), span) || NodeCopy.isOfShard(member.folder(), span) != isShard) {
+                if (!NodeCopy.holds(member.folder(), span)
+                        || !NodeCopy.isMarked(member.folder(), span, isShard, takeoverId)) {
                     copies.add(new NodeCopy(member));
                 }
             }
@@ -73,7 +82,7 @@ public final class Restore {
             }
             NodeCopy.checkRoom(copies, span);
             for (NodeCopy copy : copies) {
-                copy.restore(span, isShard, progress);
+                copy.restore(span, isShard, takeoverId, progress);
             }
             for (NodeCopy copy : copies) {
                 copy.finish();

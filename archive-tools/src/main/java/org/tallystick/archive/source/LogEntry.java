@@ -4,6 +4,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.keys.KeyPrincipal;
 import org.tallystick.codecs.types.Topic;
+import org.tallystick.engine.session.Generations;
 
 /** One entry of the Raft log, or one message of a bundle; reused for the next, so its bytes are valid until then. */
 public final class LogEntry {
@@ -40,6 +41,7 @@ public final class LogEntry {
     private int leaderId;
     private String action;
     private boolean isShard;
+    private long takeoverId = Generations.PLAIN_RESTORE;
 
     /** Becomes another entry, whose message or principal is wrapped into {@link #bytes} next. */
     public void set(Kind what, long logPosition, long entryTimeNs, long connection) {
@@ -73,8 +75,18 @@ public final class LogEntry {
     }
 
     public void setRestore(long logPosition, long entryTimeNs, boolean isOfShard) {
+        setRestore(logPosition, entryTimeNs, isOfShard, Generations.PLAIN_RESTORE);
+    }
+
+    void setRestore(long logPosition, long entryTimeNs, boolean isOfShard, long takeover) {
         set(Kind.RESTORE, logPosition, entryTimeNs, 0);
         isShard = isOfShard;
+        takeoverId = takeover;
+    }
+
+    /** Of a restore; {@link Generations#PLAIN_RESTORE} unless it was a takeover. */
+    public long takeoverId() {
+        return takeoverId;
     }
 
     /** Of a restore: whether it knew the cluster to be one of several shards. */

@@ -218,7 +218,11 @@ public final class LogReader implements AutoCloseable {
             case TimerEventDecoder.TEMPLATE_ID -> {
                 timer.wrap(message, BODY, blockLength, version);
                 if (RestoreMarker.isMarker(timer.correlationId())) {
-                    entry.setRestore(position, timer.timestamp(), RestoreMarker.isOfShard(timer.correlationId()));
+                    entry.setRestore(
+                            position,
+                            timer.timestamp(),
+                            RestoreMarker.isOfShard(timer.correlationId()),
+                            RestoreMarker.takeoverId(timer.correlationId()));
                 } else {
                     entry.set(Kind.TIMER, position, timer.timestamp(), 0);
                 }

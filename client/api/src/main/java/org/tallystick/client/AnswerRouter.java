@@ -16,6 +16,7 @@ import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.entry.NegotiationRejectDecoder;
 import org.tallystick.codecs.entry.NegotiationResponseDecoder;
 import org.tallystick.codecs.entry.NotAppliedDecoder;
+import org.tallystick.codecs.entry.OpenAckDecoder;
 import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.entry.RetransmitRejectDecoder;
 import org.tallystick.codecs.entry.RulesUpgradeDecoder;
@@ -127,6 +128,8 @@ final class AnswerRouter {
                 listener.onRulesUpgraded(new RulesUpgradeDecoder()
                         .wrapAndApplyHeader(message, 0, header)
                         .rulesVersion());
+            case OpenAckDecoder.TEMPLATE_ID ->
+                listener.onOpenAck(new OpenAckDecoder().wrapAndApplyHeader(message, 0, header));
             case GenesisAckDecoder.TEMPLATE_ID -> {
                 genesis.onAnswer(RejectReason.NONE);
                 listener.onGenesisAck(genesisAck.wrapAndApplyHeader(message, 0, header));

@@ -2,6 +2,7 @@ package org.tallystick.client;
 
 import org.tallystick.codecs.entry.GenesisAckDecoder;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
+import org.tallystick.codecs.entry.OpenAckDecoder;
 
 /** Hears what an exchange says to a connection rather than to one of its sessions. Called from {@link ExchangeConnection#poll}. */
 public interface ConnectionListener {
@@ -18,6 +19,13 @@ public interface ConnectionListener {
      * @param rulesVersion in force from now on
      */
     default void onRulesUpgraded(int rulesVersion) {}
+
+    /**
+     * The exchange has accepted this connection's request to open after a takeover.
+     *
+     * @param ack the answer, valid during the call only
+     */
+    default void onOpenAck(OpenAckDecoder ack) {}
 
     /**
      * A message that named no session of this connection was refused.

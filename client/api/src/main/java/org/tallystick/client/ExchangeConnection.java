@@ -27,6 +27,7 @@ import org.tallystick.codecs.JvmFlags;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.bundle.BundleReader;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.codecs.entry.OpenRequestEncoder;
 import org.tallystick.codecs.entry.RulesUpgradeEncoder;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.types.RejectReason;
@@ -266,6 +267,20 @@ public final class ExchangeConnection implements AutoCloseable {
                 .wrapAndApplyHeader(out, 0, new MessageHeaderEncoder())
                 .rulesVersion(rulesVersion);
         return sender.offer(out, 0, MessageHeaderEncoder.ENCODED_LENGTH + RulesUpgradeEncoder.BLOCK_LENGTH);
+    }
+
+    /**
+     * Opens the market after a takeover; it needs an operator's {@code admin} key. Answered by {@link
+     * ConnectionListener#onOpenAck} or {@link ConnectionListener#onConnectionMessageReject}. Repeat it if neither comes.
+     *
+     * @param keepsOrders false to cancel the restored orders first
+     * @return a positive number, or a negative result of {@link ExchangeSession}; then nothing was sent
+     */
+    public long sendOpenRequest(boolean keepsOrders) {
+        new OpenRequestEncoder()
+                .wrapAndApplyHeader(out, 0, new MessageHeaderEncoder())
+                .keepOrders((short) (keepsOrders ? 1 : 0));
+        return sender.offer(out, 0, MessageHeaderEncoder.ENCODED_LENGTH + OpenRequestEncoder.BLOCK_LENGTH);
     }
 
     /**

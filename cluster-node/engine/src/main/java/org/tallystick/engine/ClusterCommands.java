@@ -6,6 +6,8 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.BlockHashDecoder;
 import org.tallystick.codecs.entry.GenesisDecoder;
 import org.tallystick.codecs.entry.MemoryStatementDecoder;
+import org.tallystick.codecs.entry.OpenRequestDecoder;
+import org.tallystick.codecs.entry.RetirementDecoder;
 import org.tallystick.codecs.entry.RulesUpgradeDecoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
@@ -13,8 +15,10 @@ import org.tallystick.engine.session.Connections;
 import org.tallystick.engine.session.KeyCommands;
 import org.tallystick.engine.session.Participant;
 
-/** Applies the messages about the cluster itself, which need no session: genesis, rules upgrades and the nodes' statements. */
+/** Applies the messages about the cluster itself, which need no session: genesis, rules upgrades, takeovers and the nodes' statements. */
 final class ClusterCommands {
+    final SiteChanges site;
+
     private final EngineParts parts;
     private final Connections connections;
     private final TradingVenue venue;
@@ -30,6 +34,7 @@ final class ClusterCommands {
         this.successor = successor;
         connections = parts.connections();
         venue = capacities.venue();
+        site = new SiteChanges(parts, venue);
     }
 
     RejectReason dispatch(
@@ -42,6 +47,14 @@ final class ClusterCommands {
                 reportBlockHash(connectionId, blockHash.wrap(buffer, body, blockLength, version));
             case MemoryStatementDecoder.TEMPLATE_ID ->
                 capacities.state(connectionId, new MemoryStatementDecoder().wrap(buffer, body, blockLength, version));
+            case OpenRequestDecoder.TEMPLATE_ID -> {
+                RejectReason reason = checkOperator(connectionId, templateId);
+                yield reason == RejectReason.NONE
+                        ? site.open(connectionId, new OpenRequestDecoder().wrap(buffer, body, blockLength, version))
+                        : reason;
+            }
+            case RetirementDecoder.TEMPLATE_ID ->
+                site.retire(connectionId, new RetirementDecoder().wrap(buffer, body, blockLength, version));
             default -> RejectReason.UNKNOWN_TEMPLATE;
         };
     }
@@ -94,7 +107,7 @@ final class ClusterCommands {
         return RejectReason.NONE;
     }
 
-    private RejectReason checkUpgrade(long connectionId, int version) {
+    private RejectReason checkOperator(long connectionId, int templateId) {
         if (!connections.isKnown(connectionId)) {
             return RejectReason.UNKNOWN_CONNECTION;
         }
@@ -102,11 +115,22 @@ final class ClusterCommands {
         if (sender == null || !venue.participants().hasRole(sender.id(), Participant.OPERATOR)) {
             return RejectReason.NOT_AUTHORIZED;
         }
-        if ((connections.roles(connectionId) & RequiredRoles.of(RulesUpgradeDecoder.TEMPLATE_ID)) == 0) {
-            return RejectReason.MISSING_ROLE;
+        return (connections.roles(connectionId) & RequiredRoles.of(templateId)) == 0
+                ? RejectReason.MISSING_ROLE
+                : RejectReason.NONE;
+    }
+
+    private RejectReason checkUpgrade(long connectionId, int version) {
+        RejectReason reason = checkOperator(connectionId, RulesUpgradeDecoder.TEMPLATE_ID);
+        if (reason != RejectReason.NONE) {
+            return reason;
         }
         if (version <= venue.genesis().rulesVersion()) {
             return RejectReason.RULES_IN_FORCE;
+        }
+        // That upgrade liquidates, and would trade with restored orders.
+        if (!venue.exchange().blocks().isSiteOpen() && !venue.genesis().rules().has(Rules.Feature.SOLVENCY)) {
+            return venue.exchange().blocks().siteRejection();
         }
         // A version that this release does not know is rejected as a later release would reject it.
         boolean isReady = Genesis.isKnownRulesVersion(version) && connections.doAllMembersKnow(version);

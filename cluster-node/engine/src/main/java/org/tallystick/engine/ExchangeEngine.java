@@ -239,6 +239,7 @@ public final class ExchangeEngine {
             venue.exchange().advanceByTimer(transaction.engineTimeNs);
             transaction.dueEventSeq = events.eventSeq();
             venue.sessions().onTimer(venue.genesis().maxWorkPerStep());
+            router.cluster.site.continueOpening();
             venue.exchange().onTimer(transaction.timerFirings);
             venue.alerts().trigger();
             venue.requests().expire(transaction.engineTimeNs, venue.genesis().maxWorkPerStep());
@@ -260,9 +261,14 @@ public final class ExchangeEngine {
 
     /** The log up to here came from a backup. This has no events: the generation begins with the next term. */
     public void onRestore(long logTimeNs, long logPosition, boolean isShard) {
+        onRestore(logTimeNs, logPosition, isShard, Generations.PLAIN_RESTORE);
+    }
+
+    /** The same for a takeover, after which the exchange is closed. */
+    public void onRestore(long logTimeNs, long logPosition, boolean isShard, long takeoverId) {
         transaction.inputPosition = logPosition;
         if (hasGenesis()) {
-            venue.sessions().generations().mark(new Generations.Marker(logTimeNs, isShard));
+            Restores.mark(venue, new Generations.Marker(logTimeNs, isShard), takeoverId);
         }
     }
 
@@ -322,6 +328,9 @@ public final class ExchangeEngine {
         }
         if (reason != RejectReason.NONE) {
             events.commandRejected(sessionId, templateId, EventSink.NO_ENTITY, reason);
+        } else if (!venue.exchange().blocks().isSiteOpen()
+                && !SiteAccess.allows(venue, session, validator, buffer, offset)) {
+            keyed.rejectAtClosedSite(session, validator, buffer, offset);
         } else if (KeyedCommands.isKeyed(validator, buffer, offset)) {
             keyed.dispatch(session, validator, buffer, offset, transaction);
         } else {

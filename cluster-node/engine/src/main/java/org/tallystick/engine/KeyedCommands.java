@@ -62,12 +62,9 @@ final class KeyedCommands {
     }
 
     void dispatch(Session session, CommandValidator message, DirectBuffer buffer, int offset, Transaction transaction) {
-        key.wrap(buffer, message.requestKeyOffset() + HEADER_LENGTH, RequestKeyDecoder.BLOCK_LENGTH, 0);
-        request.participantId = session.participantId();
-        request.keyHigh = key.keyHigh();
-        request.keyLow = key.keyLow();
+
         venue.requests().expire(transaction.engineTimeNs, venue.genesis().maxWorkPerStep());
-        if (venue.requests().find(request)) {
+        if (isKnown(session, message, buffer)) {
             refuse(session, message.templateId());
             return;
         }
@@ -90,6 +87,26 @@ final class KeyedCommands {
                     : venue.alerts().lastId() > alertId ? alertId + 1 : ABSENT;
             venue.requests().add(request);
         }
+    }
+
+    /** Uses up no key, so the request can be sent again. A retry of one that was restored still learns its outcome. */
+    void rejectAtClosedSite(Session session, CommandValidator message, DirectBuffer buffer, int offset) {
+        RejectReason reason = venue.exchange().blocks().siteRejection();
+        if (reason == RejectReason.SITE_CLOSED
+                && isKeyed(message, buffer, offset)
+                && isKnown(session, message, buffer)) {
+            refuse(session, message.templateId());
+        } else {
+            events.commandRejected(session.id(), message.templateId(), EventSink.NO_ENTITY, reason);
+        }
+    }
+
+    private boolean isKnown(Session session, CommandValidator message, DirectBuffer buffer) {
+        key.wrap(buffer, message.requestKeyOffset() + HEADER_LENGTH, RequestKeyDecoder.BLOCK_LENGTH, 0);
+        request.participantId = session.participantId();
+        request.keyHigh = key.keyHigh();
+        request.keyLow = key.keyLow();
+        return venue.requests().find(request);
     }
 
     /** Hears the reason of everything that is refused. */

@@ -7,6 +7,8 @@ import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.BundleDecoder;
 import org.tallystick.codecs.entry.CommandRowsDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
+import org.tallystick.codecs.entry.OpenRequestDecoder;
+import org.tallystick.codecs.entry.RetirementDecoder;
 import org.tallystick.codecs.entry.RulesUpgradeDecoder;
 import org.tallystick.codecs.types.RejectReason;
 
@@ -26,7 +28,7 @@ final class MessageRejects {
         this.cluster = cluster;
     }
 
-    /** Rejects a frame that is invalid under the rules in force, unless it upgrades them. */
+    /** Rejects a frame that is invalid under the rules in force, unless it upgrades them or concerns a takeover. */
     void onInvalidFrame(long connectionId, RejectReason reason, DirectBuffer buffer, int offset, int length) {
         if (isOfNewerRules(reason, buffer, offset, length)) {
             applyNewer(connectionId, reason, buffer, offset);
@@ -47,7 +49,7 @@ final class MessageRejects {
     }
 
     /**
-     * A message that the rules in force do not know. Unless it upgrades them, its event is that of an older release, which
+     * A message that the rules in force do not know. Unless it is applied all the same, its event is that of an older release, which
      * another node may still run. Only the reply, which is not part of the state, gives the real reason.
      */
     private void applyNewer(long connectionId, RejectReason olderReason, DirectBuffer buffer, int offset) {
@@ -56,6 +58,17 @@ final class MessageRejects {
         RejectReason reason = templateId == RulesUpgradeDecoder.TEMPLATE_ID && newest.version() < TaggedTerms.VERSION
                 ? cluster.upgrade(connectionId, buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH)
                 : RejectReason.UNSUPPORTED_RULES;
+        // A site can be lost under any rules.
+        if ((templateId == OpenRequestDecoder.TEMPLATE_ID || templateId == RetirementDecoder.TEMPLATE_ID)
+                && newest.validateFields() == RejectReason.NONE) {
+            reason = cluster.dispatch(
+                    connectionId,
+                    templateId,
+                    newest.version(),
+                    newest.blockLength(),
+                    buffer,
+                    offset + MessageHeaderDecoder.ENCODED_LENGTH);
+        }
         if (reason != RejectReason.NONE) {
             parts.events()
                     .messageRefused(

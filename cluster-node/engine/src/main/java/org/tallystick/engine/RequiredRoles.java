@@ -15,6 +15,11 @@ final class RequiredRoles {
 
     /** Whether some role bits allow a valid sequenced message whose fields begin at {@code body}. */
     static boolean allow(int roles, int templateId, DirectBuffer buffer, int body) {
+        return (roles & of(equivalent(templateId, buffer, body))) != 0;
+    }
+
+    /** The plain request that an {@code OrderChangeRequest} stands for, unless it replaces; else the template itself. */
+    static int equivalent(int templateId, DirectBuffer buffer, int body) {
         int like = templateId;
         if (templateId == OrderChangeRequestDecoder.TEMPLATE_ID) {
             like = switch (ChangeKind.get(buffer.getByte(body + OrderChangeRequestDecoder.kindEncodingOffset()))) {
@@ -23,7 +28,7 @@ final class RequiredRoles {
                 default -> templateId;
             };
         }
-        return (roles & of(like)) != 0;
+        return like;
     }
 
     static int of(int templateId) {

@@ -1,5 +1,6 @@
 package org.tallystick.engine;
 
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.engine.event.FrameEncoder;
 import org.tallystick.engine.index.IdCounter;
 import org.tallystick.engine.market.Exchange;
@@ -10,11 +11,24 @@ import org.tallystick.engine.session.Generations;
 final class Restores {
     private Restores() {}
 
+    static void mark(TradingVenue venue, Generations.Marker marker, long takeoverId) {
+        venue.sessions().generations().mark(marker);
+        if (takeoverId != Generations.PLAIN_RESTORE) {
+            venue.sessions().generations().onTakeover(takeoverId);
+            venue.exchange().blocks().site(SiteState.CLOSED);
+        }
+    }
+
     /** Does nothing unless the log's previous entry marked a restore. */
     static void onNewTerm(TradingVenue venue, FrameEncoder events, Transaction transaction) {
         Generations.Marker marker = venue.sessions().generations().marker();
         if (marker != null) {
+            long restoredSeq = events.eventSeq();
             beginGeneration(venue, events, marker.logTimeNs(), transaction.logTimeNs);
+            if (venue.exchange().blocks().site() == SiteState.CLOSED) {
+                events.siteStateChanged(
+                        SiteState.CLOSED, venue.sessions().generations().takeoverId(), restoredSeq);
+            }
             if (marker.isShard()
                     || venue.genesis().shard() > 0
                     || !venue.exchange().clearing().shardLinks().byShard().isEmpty()) {

@@ -79,6 +79,7 @@ final class RowCommands {
     boolean admit(long connectionId, RowReader rows) {
         Session session = venue.sessions().get(rows.sessionId());
         return session != null
+                && exchange.blocks().isSiteOpen()
                 && rows.areFieldsGood()
                 && venue.genesis().clockMode() == ClockMode.LOG
                 && mayTrade(session, rows)

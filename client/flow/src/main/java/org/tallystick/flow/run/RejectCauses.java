@@ -58,6 +58,8 @@ public final class RejectCauses {
                     NO_HELD_PRICE,
                     FROZEN,
                     MONEY_HELD,
+                    SITE_CLOSED,
+                    SITE_RETIRED,
                     OPEN_ORDERS,
                     OPEN_POSITIONS,
                     HAS_FUNDS,

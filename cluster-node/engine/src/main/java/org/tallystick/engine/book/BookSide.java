@@ -137,6 +137,11 @@ public final class BookSide {
         return level;
     }
 
+    /** The order with the highest priority, of a side that is not empty. */
+    public int firstOrder() {
+        return levels.head(best);
+    }
+
     /** Visits all orders from the best level on, each level by priority. */
     public void forEachOrder(IntConsumer visitor) {
         for (int level = best; level != Levels.NONE; level = worse(level)) {

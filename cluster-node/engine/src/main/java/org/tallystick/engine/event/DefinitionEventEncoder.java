@@ -17,12 +17,14 @@ import org.tallystick.codecs.events.KeyRevokedEncoder;
 import org.tallystick.codecs.events.ParticipantChangedEncoder;
 import org.tallystick.codecs.events.ParticipantClosedEncoder;
 import org.tallystick.codecs.events.ParticipantDefinedEncoder;
+import org.tallystick.codecs.events.SiteStateChangedEncoder;
 import org.tallystick.codecs.events.TokenRegisteredEncoder;
 import org.tallystick.codecs.events.TokenRevokedEncoder;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.RolesEncoder;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.codecs.types.Topic;
 import org.tallystick.engine.FrameSink;
 import org.tallystick.engine.book.Orders;
@@ -213,5 +215,13 @@ abstract class DefinitionEventEncoder extends LedgerEventEncoder {
                 .generation(generation)
                 .previousGeneration(previous)
                 .firstId(firstId);
+    }
+
+    @Override
+    public void siteStateChanged(SiteState state, long takeoverId, long restoredSeq) {
+        begin(Topic.CONTROLS, new SiteStateChangedEncoder())
+                .takeoverId(takeoverId)
+                .restoredSeq(restoredSeq)
+                .siteState(state);
     }
 }

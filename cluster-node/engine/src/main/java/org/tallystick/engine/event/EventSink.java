@@ -4,6 +4,7 @@ import org.tallystick.codecs.types.AlertStatus;
 import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.FrameJoining;
 import org.tallystick.codecs.types.SelfTradePrevention;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.codecs.types.TraderStatus;
 import org.tallystick.engine.Genesis;
 import org.tallystick.engine.alert.Alert;
@@ -35,6 +36,8 @@ public interface EventSink extends MarketEvents, SessionEvents, BlockEvents {
     default void capacitySet(CapacityKind kind, long capacity, long previous) {}
 
     default void exchangeRestored(long generation, long previous, long firstId) {}
+
+    default void siteStateChanged(SiteState state, long takeoverId, long restoredSeq) {}
 
     default void frameJoiningSet(FrameJoining joining) {}
 

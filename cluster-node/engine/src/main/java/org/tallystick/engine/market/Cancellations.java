@@ -1,6 +1,8 @@
 package org.tallystick.engine.market;
 
+import java.util.List;
 import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.engine.book.BookSide;
 import org.tallystick.engine.book.Orders;
 
 /** Ends orders that are not filled: on request, with their time, or because what was left of them may not rest. */
@@ -25,6 +27,20 @@ final class Cancellations {
         leave(order);
         end(order, reason);
         live.retire(order);
+    }
+
+    /** Cancels at most so many orders, by instrument and priority. Returns whether none is left. */
+    boolean withdrawAll(CancelReason reason, long most) {
+        long left = most;
+        ListedInstruments instruments = live.instruments();
+        for (int id = instruments.next(0); id != 0 && left > 0; id = instruments.next(id)) {
+            for (BookSide side : List.copyOf(instruments.get(id).sides())) {
+                for (; !side.isEmpty() && left > 0; left--) {
+                    withdraw(side.firstOrder(), reason);
+                }
+            }
+        }
+        return orders.liveCount() == 0;
     }
 
     void expire(int order) {

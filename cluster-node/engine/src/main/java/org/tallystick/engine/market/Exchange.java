@@ -4,6 +4,7 @@ import static org.tallystick.codecs.types.RejectReason.NONE;
 
 import java.util.function.IntConsumer;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
@@ -229,15 +230,25 @@ public final class Exchange {
         ledger.endTransaction();
     }
 
-    /** Begins or ends the hold of a restored shard. At its end, the steps and stops that have waited take their turn. */
+    /** Begins or ends the hold of a restored shard. */
     public void holdMoney(boolean isHeld) {
         blocks.holdMoney(isHeld);
         events.moneyHoldChanged(isHeld);
         if (!isHeld) {
-            timetable.resume();
-            steps.takeDue();
-            instruments.forEach(Instrument::touched);
+            resume();
         }
+    }
+
+    /** The steps and stops that have waited take their turn. */
+    public void resume() {
+        timetable.resume();
+        steps.takeDue();
+        instruments.forEach(Instrument::touched);
+    }
+
+    /** Cancels as many orders of a closed site as one step allows. Returns whether none is left. */
+    public boolean cancelRestoredOrders() {
+        return cancellations.withdrawAll(CancelReason.TAKEOVER, stepBudget);
     }
 
     /** Where a further check is added. */

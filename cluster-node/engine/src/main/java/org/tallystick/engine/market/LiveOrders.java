@@ -426,8 +426,8 @@ final class LiveOrders {
         return blocks;
     }
 
-    /** Whether an instrument must not trade or settle, because the shard is restored and not reconciled. */
+    /** Whether an instrument must not trade or settle, because the site is not open, or the shard not reconciled. */
     boolean isMoneyHeld(Instrument instrument) {
-        return blocks.isMoneyHeld() && instrument.cleared() != null;
+        return !blocks.isSiteOpen() || blocks.isMoneyHeld() && instrument.cleared() != null;
     }
 }

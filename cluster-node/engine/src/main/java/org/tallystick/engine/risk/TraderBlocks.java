@@ -9,6 +9,7 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Scope;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.codecs.types.TraderStatus;
 import org.tallystick.engine.request.Owner;
 
@@ -37,6 +38,7 @@ public final class TraderBlocks implements OrderCheck {
 
     private final BitSet debtors = new BitSet();
     private boolean isMoneyHeld;
+    private SiteState site = SiteState.OPEN;
     private int killed;
 
     public boolean isEmpty() {
@@ -108,6 +110,23 @@ public final class TraderBlocks implements OrderCheck {
     public void holdMoneyOf(int participantId, boolean isHeld) {
         debtors.set(participantId, isHeld);
         review(participantId);
+    }
+
+    public SiteState site() {
+        return site;
+    }
+
+    public void site(SiteState state) {
+        site = state;
+    }
+
+    public boolean isSiteOpen() {
+        return site == SiteState.OPEN;
+    }
+
+    /** Why a site that is not open rejects a command. */
+    public RejectReason siteRejection() {
+        return site == SiteState.RETIRED ? RejectReason.SITE_RETIRED : RejectReason.SITE_CLOSED;
     }
 
     public boolean isMoneyHeld() {

@@ -8,6 +8,12 @@ import java.util.List;
  * each millisecond has 1,000 ids, and a generation begins with those of its own.
  */
 public final class Generations {
+    /** In place of a takeover's id: the exchange opens at once. */
+    public static final long PLAIN_RESTORE = -1;
+
+    /** In place of a takeover's id: the exchange starts closed, and supersedes no site. */
+    public static final long DRILL = 0;
+
     /** 2026-01-01. Ids of 51 bits last for 71 years from there. */
     private static final long EPOCH_MS = 1_767_225_600_000L;
 
@@ -18,6 +24,7 @@ public final class Generations {
 
     private final List<Restore> restores = new ArrayList<>();
     private Marker marker;
+    private long takeoverId;
 
     /** A restore with its event, and the trade id that would have been next. */
     public record Restore(long generation, long eventSeq, long skippedTradeId) {}
@@ -45,6 +52,15 @@ public final class Generations {
     /** 0 before the first restore. */
     public long current() {
         return restores.isEmpty() ? 0 : restores.get(restores.size() - 1).generation;
+    }
+
+    /** Of the latest takeover in this history, 0 for none. Of two sites, only the one with the higher id may run. */
+    public long takeoverId() {
+        return takeoverId;
+    }
+
+    public void onTakeover(long id) {
+        takeoverId = Math.max(takeoverId, id);
     }
 
     /** The oldest first. For reading only. */

@@ -17,12 +17,14 @@ import org.tallystick.codecs.entry.NegotiationRejectEncoder;
 import org.tallystick.codecs.entry.NegotiationResponseDecoder;
 import org.tallystick.codecs.entry.NegotiationResponseEncoder;
 import org.tallystick.codecs.entry.NotAppliedEncoder;
+import org.tallystick.codecs.entry.OpenAckEncoder;
 import org.tallystick.codecs.entry.RetransmissionEncoder;
 import org.tallystick.codecs.entry.RetransmitRejectEncoder;
 import org.tallystick.codecs.entry.RulesUpgradeEncoder;
 import org.tallystick.codecs.entry.SequenceEncoder;
 import org.tallystick.codecs.entry.TerminateEncoder;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.codecs.types.TerminationReason;
 import org.tallystick.engine.EgressSink;
 
@@ -70,6 +72,14 @@ public final class SessionReplies {
     public void rulesUpgraded(long connectionId, int rulesVersion) {
         new RulesUpgradeEncoder().wrapAndApplyHeader(buffer, 0, header).rulesVersion(rulesVersion);
         reply(connectionId, RulesUpgradeEncoder.BLOCK_LENGTH);
+    }
+
+    public void openAck(long connectionId, long restoredOrders, SiteState state) {
+        new OpenAckEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .restoredOrders(restoredOrders)
+                .siteState(state);
+        reply(connectionId, OpenAckEncoder.BLOCK_LENGTH);
     }
 
     /** A message was refused before it reached a session's sequence; what it did not name is absent. */

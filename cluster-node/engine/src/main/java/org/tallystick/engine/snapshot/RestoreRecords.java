@@ -9,11 +9,14 @@ import org.tallystick.codecs.snapshot.RestoreMarkerRecordDecoder;
 import org.tallystick.codecs.snapshot.RestoreMarkerRecordEncoder;
 import org.tallystick.codecs.snapshot.RestoreRecordDecoder;
 import org.tallystick.codecs.snapshot.RestoreRecordEncoder;
+import org.tallystick.codecs.snapshot.SiteRecordDecoder;
+import org.tallystick.codecs.snapshot.SiteRecordEncoder;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.engine.SnapshotSink;
 import org.tallystick.engine.TradingVenue;
 import org.tallystick.engine.session.Generations;
 
-/** The restores of this history. */
+/** The restores of this history, and whether its site is open. */
 record RestoreRecords(TradingVenue venue) implements SnapshotPart {
     @Override
     public void write(SnapshotSink sink) {
@@ -26,6 +29,15 @@ record RestoreRecords(TradingVenue venue) implements SnapshotPart {
                             .generation(each.generation())
                             .restoreSeq(each.eventSeq())
                             .skippedTradeId(each.skippedTradeId()),
+                    sink);
+        }
+        SiteState site = venue.exchange().blocks().site();
+        if (site != SiteState.OPEN || generations.takeoverId() != 0) {
+            SnapshotParts.emit(
+                    new SiteRecordEncoder()
+                            .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                            .takeoverId(generations.takeoverId())
+                            .siteState(site),
                     sink);
         }
         Generations.Marker marker = generations.marker();
@@ -52,6 +64,12 @@ record RestoreRecords(TradingVenue venue) implements SnapshotPart {
                 RestoreMarkerRecordDecoder record =
                         new RestoreMarkerRecordDecoder().wrapAndApplyHeader(from, offset, new MessageHeaderDecoder());
                 venue.sessions().generations().mark(new Generations.Marker(record.markerTime(), record.isShard() != 0));
+            }
+            case SiteRecordDecoder.TEMPLATE_ID -> {
+                SiteRecordDecoder record =
+                        new SiteRecordDecoder().wrapAndApplyHeader(from, offset, new MessageHeaderDecoder());
+                venue.sessions().generations().onTakeover(record.takeoverId());
+                venue.exchange().blocks().site(record.siteState());
             }
             default -> {
                 return false;

@@ -188,7 +188,11 @@ public final class ExchangeService implements ClusteredService {
         failStop.check();
         try {
             if (RestoreMarker.isMarker(correlationId)) {
-                engine.onRestore(timestamp, cluster.logPosition(), RestoreMarker.isOfShard(correlationId));
+                engine.onRestore(
+                        timestamp,
+                        cluster.logPosition(),
+                        RestoreMarker.isOfShard(correlationId),
+                        RestoreMarker.takeoverId(correlationId));
                 hasRestoredConnections = true;
                 return;
             }

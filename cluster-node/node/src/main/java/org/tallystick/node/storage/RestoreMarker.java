@@ -4,6 +4,7 @@ import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.TimerEventEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.engine.session.Generations;
 
 /**
  * The entry that a restore appends to the log. It is the firing of a timer that nobody schedules: Aeron passes it to the service,
@@ -12,26 +13,38 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class RestoreMarker {
     public static final int LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + TimerEventEncoder.BLOCK_LENGTH;
 
-    private static final long OF_CLUSTER = 2;
-    private static final long OF_SHARD = 3;
+    // The timer's id has these two flags, and above them the id of the takeover plus one.
+    private static final long OF_SHARD = 1;
+    private static final long MARKER = 2;
+    private static final int FLAG_BITS = 2;
 
     private RestoreMarker() {}
 
     /** It takes the term and time of the entry before it, so it is the same on all members. */
     public static DirectBuffer encode(long termId, long logTimeNs, boolean isShard) {
+        return encode(termId, logTimeNs, isShard, Generations.PLAIN_RESTORE);
+    }
+
+    /** The same for a takeover. */
+    public static DirectBuffer encode(long termId, long logTimeNs, boolean isShard, long takeoverId) {
         return new TimerEventEncoder()
                 .wrapAndApplyHeader(new UnsafeBuffer(new byte[LENGTH]), 0, new MessageHeaderEncoder())
                 .leadershipTermId(termId)
-                .correlationId(isShard ? OF_SHARD : OF_CLUSTER)
+                .correlationId(takeoverId + 1 << FLAG_BITS | MARKER | (isShard ? OF_SHARD : 0))
                 .timestamp(logTimeNs)
                 .buffer();
     }
 
     public static boolean isMarker(long timerId) {
-        return timerId == OF_CLUSTER || timerId == OF_SHARD;
+        return timerId > 0 && (timerId & MARKER) != 0;
     }
 
     public static boolean isOfShard(long timerId) {
-        return timerId == OF_SHARD;
+        return isMarker(timerId) && (timerId & OF_SHARD) != 0;
+    }
+
+    /** {@link Generations#PLAIN_RESTORE} for none. */
+    public static long takeoverId(long timerId) {
+        return (timerId >> FLAG_BITS) - 1;
     }
 }

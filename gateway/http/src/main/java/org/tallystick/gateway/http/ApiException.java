@@ -92,6 +92,8 @@ public final class ApiException extends RuntimeException {
                     PRICE_COLLAR,
                     ALREADY_BUSTED,
                     LOSS_UNPAID,
+                    SITE_CLOSED,
+                    SITE_RETIRED,
                     NO_NEXT_STEP,
                     OPEN_ORDERS,
                     OPEN_POSITIONS,
