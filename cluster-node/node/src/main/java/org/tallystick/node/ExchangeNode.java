@@ -29,6 +29,7 @@ import org.tallystick.node.metrics.MetricsServer;
 import org.tallystick.node.service.ExchangeService;
 import org.tallystick.node.status.OwnStatus;
 import org.tallystick.node.status.StatusServer;
+import org.tallystick.node.status.TakeoverWatch;
 import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Reseed;
@@ -58,6 +59,7 @@ public final class ExchangeNode implements Agent {
     private MetricsServer metrics;
     private InetAddress ownAddress;
     private StatusServer statusServer;
+    private TakeoverWatch takeovers;
     private DataFolder folder;
     private SharedMemory sharedMemory;
     private NodeStorage storage;
@@ -176,8 +178,12 @@ public final class ExchangeNode implements Agent {
             membership.admit();
             launchMetrics();
             if (!config.isSharedMemoryAlone()) {
+                takeovers = new TakeoverWatch(config, gate.fence(), log);
+                takeovers.start();
                 statusServer = StatusServer.launch(
-                        new OwnStatus(config, gate, Path.of(aeronFolder), this::waiting), ownAddress, log::warn);
+                        new OwnStatus(config, gate, Path.of(aeronFolder), this::waiting).with(takeovers),
+                        ownAddress,
+                        log::warn);
             }
             sharedMemory = SharedMemory.take(aeronFolder);
             new RunningFile(ProcessHandle.current().pid(), config.memberId(), Path.of(aeronFolder))
@@ -313,7 +319,7 @@ public final class ExchangeNode implements Agent {
             return;
         }
         ErrorHandler warn = e -> log.warn("while closing: " + e);
-        CloseHelper.closeAll(warn, statusServer, purgedLog);
+        CloseHelper.closeAll(warn, statusServer, takeovers, purgedLog);
         parts.close(warn, isHandover, wasLeader);
         CloseHelper.closeAll(warn, times, scrubber, metrics, sharedMemory);
         metrics = null;

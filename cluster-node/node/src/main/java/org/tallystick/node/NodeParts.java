@@ -18,12 +18,12 @@ import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.AtomicBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.access.ArchiveGuard;
@@ -390,12 +390,16 @@ final class NodeParts {
     /** Its client of the media driver ends unless it is driven, also while a long start reads a snapshot. */
     private int pollOwnConnection() {
         return node.isStarted()
-                ? ownConnection.poll(System.nanoTime()) + (node.isReady() ? blocks.poll() + stateMemory() : 0)
+                ? ownConnection.poll(System.nanoTime())
+                        + (node.isReady()
+                                ? blocks.poll()
+                                        + state(memory.take())
+                                        + state(node.gate().fence().take())
+                                : 0)
                 : ownConnection.keepClient();
     }
 
-    private int stateMemory() {
-        UnsafeBuffer statement = memory.take();
+    private int state(DirectBuffer statement) {
         return statement != null && ownConnection.offer(statement, statement.capacity()) ? 1 : 0;
     }
 

@@ -47,6 +47,7 @@ public final class Gate {
     private final Consumer<String> warnings;
     private final MessageRates rates;
     private final ThrottleLink throttle = new ThrottleLink();
+    private final Fence fence = new Fence(this);
     private volatile Genesis genesis = Genesis.NOT_YET;
     private volatile Map<Long, byte[]> nodePrincipals = Map.of();
     private volatile long quietUntilMs;
@@ -75,6 +76,10 @@ public final class Gate {
 
     public boolean areKeysRequired() {
         return areKeysRequired;
+    }
+
+    public Fence fence() {
+        return fence;
     }
 
     /** Where the service tells the throttle who sends. */

@@ -110,7 +110,9 @@ public final class IngressGuard implements ControlledFragmentHandler {
             return Action.CONTINUE;
         }
         if (is(SessionMessageHeaderDecoder.TEMPLATE_ID)) {
-            return throttled.onMessage(message.getLong(CONNECTION, LITTLE_ENDIAN), message);
+            return gate.fence().drops(message, AeronCluster.SESSION_HEADER_LENGTH)
+                    ? Action.CONTINUE
+                    : throttled.onMessage(message.getLong(CONNECTION, LITTLE_ENDIAN), message);
         }
         if (is(SessionCloseRequestDecoder.TEMPLATE_ID)
                 && !throttled.mayClose(message.getLong(CONNECTION, LITTLE_ENDIAN))) {

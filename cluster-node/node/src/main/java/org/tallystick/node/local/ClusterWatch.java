@@ -73,7 +73,8 @@ record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
         }
     }
 
-    boolean holdsMoney() {
+    /** The leader, once it has applied its term and the marks of takeovers. */
+    Optional<StatusReader> settledLeader() {
         Supplier<Optional<StatusReader>> leader = () -> glance().leader()
                 .flatMap(node -> processes
                         .get(node.id())
@@ -81,8 +82,10 @@ record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
                         .map(file -> StatusReader.of(node.id(), file.aeronFolder())));
         Waiting.until(
                 Duration.ofSeconds(10),
-                () -> leader.get().map(StatusReader::hasAppliedTerm).orElse(true));
-        return leader.get().filter(StatusReader::holdsMoney).isPresent();
+                () -> leader.get()
+                        .map(node -> node.hasAppliedTerm() && !node.isFenced())
+                        .orElse(true));
+        return leader.get();
     }
 
     /** Waits until the processes of nodes are gone. */

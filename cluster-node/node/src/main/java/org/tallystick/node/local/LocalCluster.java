@@ -19,10 +19,12 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.access.AccessConfig;
+import org.tallystick.node.status.StatusReader;
 import org.tallystick.node.storage.LogEntries;
 
 /**
@@ -285,7 +287,14 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Whether its leader says that it is a restored shard, which holds its money until it is reconciled. */
     public boolean holdsMoney() {
-        return watch.holdsMoney();
+        return watch.settledLeader().filter(StatusReader::holdsMoney).isPresent();
+    }
+
+    /** {@return whether a takeover has closed or retired it, as its leader says; open without one} */
+    public SiteState siteState() {
+        return watch.settledLeader()
+                .map(leader -> leader.isFenced() ? SiteState.RETIRED : leader.siteState())
+                .orElse(SiteState.OPEN);
     }
 
     /** Number of the node that leads, empty where there is none now. */

@@ -217,6 +217,8 @@ public final class ExchangeService implements ClusteredService {
             retention.onTimer();
             watch.onSnapshotCopy(snapshots.prepare());
             watchMemory();
+            gate.fence().onTimer(engine);
+            watch.onSite(engine, gate.fence());
             afterTimer.accept(engine);
             int connections = cluster.clientSessions().size();
             watch.onForeignMessages(gate.foreignMessages());
@@ -249,6 +251,8 @@ public final class ExchangeService implements ClusteredService {
             }
             marks.onNewTerm(leadershipTermId, logSessionId);
             engine.onNewTerm(timestamp, logPosition);
+            gate.fence().follow(engine);
+            watch.onSite(engine, gate.fence());
             watch.afterNewTerm(engine);
             watch.onLeadership(leadershipTermId, leaderMemberId);
             gate.sweepSoon();

@@ -8,6 +8,7 @@ import org.agrona.concurrent.status.CountersReader;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.NodeContexts;
+import org.tallystick.node.access.Fence;
 import org.tallystick.node.capacity.ClientCapacity;
 import org.tallystick.node.counters.ApplyTimes;
 import org.tallystick.node.counters.NodeCounter;
@@ -50,6 +51,13 @@ final class ServiceWatch {
 
     void onConnection() {
         otherInputs++;
+    }
+
+    void onSite(ExchangeEngine engine, Fence fence) {
+        counters.set(
+                NodeCounter.SITE_STATE,
+                engine.venue().exchange().blocks().site().value());
+        counters.set(NodeCounter.SITE_FENCED, fence.isHolding() ? 1 : 0);
     }
 
     /** A restore takes effect with a term, and whoever has started the node asks before the first timer. */

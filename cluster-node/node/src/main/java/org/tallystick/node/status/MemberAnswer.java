@@ -24,6 +24,8 @@ final class MemberAnswer {
     static final String SNAPSHOT_POSITION = "snapshotPosition";
     static final String SNAPSHOT_BEGUN = "snapshotBegun";
 
+    static final String SITE_STATE = "siteState";
+    static final String VERDICT = "verdict";
     static final String SETTING = "set.";
     static final int MAX_LENGTH = 4096;
 

@@ -25,6 +25,7 @@ public final class OwnStatus {
     private final Gate gate;
     private final Path aeronFolder;
     private final Supplier<String> waiting;
+    private TakeoverWatch takeovers;
     private MemoryLimits memory;
     private long diskBytes;
     private long diskNs = System.nanoTime() - DISK_INTERVAL_NS;
@@ -38,6 +39,20 @@ public final class OwnStatus {
         this.gate = gate;
         this.aeronFolder = aeronFolder;
         this.waiting = waiting;
+    }
+
+    /** Lets it accept retirements. */
+    public OwnStatus with(TakeoverWatch watch) {
+        takeovers = watch;
+        return this;
+    }
+
+    MemberAnswer answerRetirement(String line, String sender) {
+        return MemberAnswer.of(
+                        config.memberId(),
+                        config.members().size(),
+                        StatusReader.of(config.memberId(), aeronFolder).state(false))
+                .put(MemberAnswer.VERDICT, takeovers == null ? null : takeovers.receive(line, sender));
     }
 
     NodeConfig config() {
@@ -82,6 +97,7 @@ public final class OwnStatus {
         }
         if (gate.genesis().clusterId() != 0) {
             answer.put(MemberAnswer.CLUSTER_ID, gate.genesis().clusterId())
+                    .put(MemberAnswer.SITE_STATE, reader.siteState())
                     .put(MemberAnswer.SHARD, gate.genesis().shard())
                     .put(MemberAnswer.OPERATOR, gate.genesis().operator());
             Stream.of(CapacityLimit.values()).forEach(limit -> answer.put(limit.field, limit.of(gate.genesis())));

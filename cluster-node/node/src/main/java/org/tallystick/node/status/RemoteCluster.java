@@ -12,7 +12,10 @@ import java.util.stream.IntStream;
 import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.node.Member;
+import org.tallystick.node.access.Fence;
+import org.tallystick.node.access.TakeoverMark;
 import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.local.SnapshotRequest;
@@ -23,6 +26,8 @@ import org.tallystick.node.memory.MemoryLimits;
 public final class RemoteCluster {
     /** For all members together, since they are asked at once. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Duration MARK_TIMEOUT = Duration.ofSeconds(2);
 
     private final List<Member> members;
     private final SigningKey key;
@@ -86,6 +91,30 @@ public final class RemoteCluster {
                     .settings();
         } catch (IOException e) {
             return Map.of();
+        }
+    }
+
+    /** Shows a member the mark of a takeover. Empty if it is unreachable, or of a release that knows none. */
+    public static Optional<Fence.Verdict> present(Member member, TakeoverMark mark) {
+        try {
+            return Optional.ofNullable(new StatusClient(member, null, MARK_TIMEOUT)
+                            .send(greeting -> mark.line())
+                            .text(MemberAnswer.VERDICT))
+                    .map(Fence.Verdict::valueOf);
+        } catch (IOException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether a member of that cluster has a leader, and is not retired. The key may be null. */
+    public static boolean isServing(Member member, long clusterId, SigningKey key) {
+        try {
+            MemberAnswer answer = new StatusClient(member, key, MARK_TIMEOUT).ask(StatusRequest.STATUS);
+            return answer.status().state() == NodeStatus.State.UP
+                    && answer.number(MemberAnswer.CLUSTER_ID) == clusterId
+                    && !SiteState.RETIRED.name().equals(answer.text(MemberAnswer.SITE_STATE));
+        } catch (IOException e) {
+            return false;
         }
     }
 

@@ -11,6 +11,7 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeConfig;
@@ -19,6 +20,11 @@ import org.tallystick.node.NodeConfig;
 record StatusClient(Member member, SigningKey key, Duration timeout) {
     /** Throws if no member responds within the timeout. */
     MemberAnswer ask(String verb) throws IOException {
+        return send(greeting -> StatusRequest.of(verb, greeting, key).line());
+    }
+
+    /** The same with any line, which may depend on the member's greeting. */
+    MemberAnswer send(UnaryOperator<String> request) throws IOException {
         long endNs = System.nanoTime() + timeout.toNanos();
         InetSocketAddress address = new InetSocketAddress(member.host(), member.basePort());
         if (address.isUnresolved()) {
@@ -30,7 +36,7 @@ record StatusClient(Member member, SigningKey key, Duration timeout) {
             if (!greeting.matches(StatusRequest.GREETING + "[0-9a-f]{64}")) {
                 throw new ProtocolException("what listens there is no member");
             }
-            String line = StatusRequest.of(verb, greeting, key).line() + "\n";
+            String line = request.apply(greeting) + "\n";
             socket.getOutputStream().write(line.getBytes(StandardCharsets.US_ASCII));
             return checked(MemberAnswer.parse(read(socket, "\n\n", endNs)));
         } catch (IllegalArgumentException e) {

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.node.capacity.ClientCapacity;
 import org.tallystick.node.counters.CatchUpProgress;
 import org.tallystick.node.counters.CounterValues;
@@ -86,6 +87,7 @@ public record StatusReader(int id, CounterValues counters) {
                                 catchingUp(state),
                                 MemoryAdvice.shortage(counters),
                                 ClientCapacity.shortage(counters),
+                                notOpen(),
                                 unreconciled(),
                                 withoutBudget()))
                 .filter(Objects::nonNull)
@@ -146,6 +148,25 @@ public record StatusReader(int id, CounterValues counters) {
                 ? "under version " + version + " of the rules, one order can stall every instrument for minutes;"
                         + " see 'tally cluster upgrade --help'"
                 : null;
+    }
+
+    private String notOpen() {
+        return switch (siteState()) {
+            case RETIRED -> "retired: another site has taken over. See 'tally cluster lost'";
+            case CLOSED -> "closed after a takeover, until 'tally venue open' or 'tally cluster open'";
+            case OPENING -> "opening: it is cancelling the restored orders";
+            default -> isFenced() ? "takes no commands, because it has found the mark of a takeover" : null;
+        };
+    }
+
+    /** A node that does not say counts as open. */
+    public SiteState siteState() {
+        return SiteState.get((short) Math.max(0, counters.get(NodeCounter.SITE_STATE)));
+    }
+
+    /** Whether the node has a mark that it has not judged or applied yet. */
+    public boolean isFenced() {
+        return counters.get(NodeCounter.SITE_FENCED) > 0;
     }
 
     private String unreconciled() {

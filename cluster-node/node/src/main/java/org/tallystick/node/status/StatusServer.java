@@ -23,6 +23,7 @@ import org.agrona.CloseHelper;
 import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.node.Member;
+import org.tallystick.node.access.TakeoverMark;
 
 /**
  * Serves operators over TCP on a member's first port, one request for each connection. Its one thread never waits for a
@@ -140,7 +141,7 @@ public final class StatusServer implements AutoCloseable {
                 connection = new Connection(
                         channel,
                         StatusRequest.GREETING + HexFormat.of().formatHex(nonce),
-                        ByteBuffer.allocate(StatusRequest.MAX_LENGTH),
+                        ByteBuffer.allocate(TakeoverMark.MAX_LENGTH),
                         System.nanoTime());
                 connections.add(connection);
                 if (connections.size() > MAX_CONNECTIONS) {
@@ -162,8 +163,13 @@ public final class StatusServer implements AutoCloseable {
         boolean hasEnded = connection.channel.read(bytes) < 0;
         String text = new String(bytes.array(), 0, bytes.position(), StandardCharsets.ISO_8859_1);
         int end = text.indexOf('\n');
+        boolean isRetirement = text.startsWith(TakeoverMark.PREFIX);
         if (end < 0) {
-            return hasEnded || !bytes.hasRemaining();
+            return hasEnded || text.length() >= (isRetirement ? TakeoverMark.MAX_LENGTH : StatusRequest.MAX_LENGTH);
+        }
+        if (isRetirement) {
+            retire(connection, text.substring(0, end));
+            return true;
         }
         StatusRequest request = StatusRequest.parse(text.substring(0, end));
         if (request != null) {
@@ -171,6 +177,12 @@ public final class StatusServer implements AutoCloseable {
             LockSupport.parkNanos(ANSWER_PAUSE_NS);
         }
         return true;
+    }
+
+    private void retire(Connection connection, String line) throws IOException {
+        String sender = connection.channel.socket().getInetAddress().getHostAddress();
+        write(connection, status.answerRetirement(line, sender).encode());
+        LockSupport.parkNanos(ANSWER_PAUSE_NS);
     }
 
     /** All of it fits into the socket's buffer. */

@@ -1,0 +1,179 @@
+package org.tallystick.node.access;
+
+import java.util.concurrent.atomic.AtomicReference;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.NodePrincipal;
+import org.tallystick.codecs.entry.MessageHeaderDecoder;
+import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.codecs.entry.RetirementEncoder;
+import org.tallystick.codecs.schema.DataDictionary;
+import org.tallystick.codecs.types.SiteState;
+import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.engine.session.Connections;
+
+/**
+ * Judges the marks of takeovers for one node, and keeps clients' commands out of the log from the sight of a later takeover until the
+ * retirement is applied. Any thread may use it.
+ */
+public final class Fence {
+    /** Firings of the timer after which a retirement that has not arrived is sent again. */
+    private static final int RESEND_FIRINGS = 5;
+
+    private final Gate gate;
+    private final AtomicReference<DirectBuffer> unsent = new AtomicReference<>();
+    private volatile boolean isHolding;
+    private volatile long takeoverId;
+    private volatile boolean isRetired;
+    private volatile boolean isCaughtUp;
+    private volatile TakeoverMark accepted;
+
+    /** The highest id among the marks that wait for a verdict. */
+    private long undecidedId;
+
+    private int firings;
+
+    /** What a node makes of a mark. */
+    public enum Verdict {
+        RETIRED("it is retired"),
+        ACCEPTED("it takes no more commands, and retires as soon as it has a leader"),
+        UNDECIDED("it takes no commands until it has joined its cluster and checked the mark"),
+        NOT_NEWER("it runs this takeover, or a later one"),
+        OTHER_EXCHANGE("the mark is of another exchange or shard"),
+        UNSIGNED("the mark has no valid signature of the nodes' key, a bootstrap key or an operator's admin key");
+
+        public final String text;
+
+        Verdict(String text) {
+            this.text = text;
+        }
+
+        public boolean retires() {
+            return this == RETIRED || this == ACCEPTED;
+        }
+
+        public boolean isInvalid() {
+            return this == OTHER_EXCHANGE || this == UNSIGNED;
+        }
+    }
+
+    Fence(Gate gate) {
+        this.gate = gate;
+    }
+
+    /** Before the node has replayed its log, it knows neither its own takeover nor which keys are registered and revoked. */
+    public Verdict judge(TakeoverMark mark) {
+        boolean isFinal = isCaughtUp;
+        long clusterId = gate.genesis().clusterId();
+        if (mark.clusterId() != clusterId && (clusterId != 0 || isFinal)) {
+            return Verdict.OTHER_EXCHANGE;
+        }
+        if (mark.id() <= takeoverId) {
+            return Verdict.NOT_NEWER;
+        }
+        if (!isFinal) {
+            return Verdict.UNDECIDED;
+        }
+        if (!isTrusted(mark)) {
+            return Verdict.UNSIGNED;
+        }
+        accepted = mark;
+        review();
+        return isRetired ? Verdict.RETIRED : Verdict.ACCEPTED;
+    }
+
+    public boolean isTrusted(TakeoverMark mark) {
+        return mark.isSignedBy(this::trusts);
+    }
+
+    public boolean trusts(String publicKey) {
+        return gate.isNodeKey(publicKey) || gate.isAdministrator(publicKey);
+    }
+
+    /** Whether this site has made that takeover, and is still the exchange. */
+    public boolean isOwn(TakeoverMark mark) {
+        return !isRetired
+                && mark.id() == takeoverId
+                && mark.clusterId() == gate.genesis().clusterId();
+    }
+
+    /** Holds commands unless this site has that takeover or a later one; 0 if no mark waits. */
+    public synchronized void awaitVerdict(long id) {
+        undecidedId = id;
+        review();
+    }
+
+    private synchronized void review() {
+        isHolding = !isRetired && Math.max(undecidedId, accepted == null ? 0 : accepted.id()) > takeoverId;
+    }
+
+    public boolean isHolding() {
+        return isHolding;
+    }
+
+    /** Whether a client's message must stay out of the log. Its session sends it again later. */
+    boolean drops(DirectBuffer buffer, int offset) {
+        return isHolding
+                && (buffer.capacity() < offset + MessageHeaderDecoder.ENCODED_LENGTH
+                        || new MessageHeaderDecoder().wrap(buffer, offset).templateId()
+                                != RetirementEncoder.TEMPLATE_ID);
+    }
+
+    /** On the engine's thread. */
+    public void follow(ExchangeEngine engine) {
+        takeoverId = engine.venue().sessions().generations().takeoverId();
+        isRetired = engine.venue().exchange().blocks().site() == SiteState.RETIRED;
+        if (isHolding) {
+            review();
+        }
+    }
+
+    /** On the engine's thread. */
+    public void onTimer(ExchangeEngine engine) {
+        follow(engine);
+        isCaughtUp = gate.hasJoined();
+        TakeoverMark mark = accepted;
+        if (isHolding && mark != null && isUnderstood(engine)) {
+            if (firings == 0) {
+                unsent.set(retirement(mark));
+            }
+            firings = (firings + 1) % RESEND_FIRINGS;
+        }
+    }
+
+    /** A member of an earlier release would reject the retirement, and diverge. */
+    private static boolean isUnderstood(ExchangeEngine engine) {
+        int since = DataDictionary.command(RetirementEncoder.TEMPLATE_ID).rules();
+        Connections open = engine.connections();
+        return engine.venue().genesis().rulesVersion() >= since
+                || open.count(name -> {
+                            int member = NodePrincipal.memberIdOf(name);
+                            return member != NodePrincipal.NOT_A_NODE
+                                    && open.count(other -> knows(NodePrincipal.KnownRules.of(other), member, since))
+                                            == 0;
+                        })
+                        == 0;
+    }
+
+    private static boolean knows(NodePrincipal.KnownRules stated, int member, int rulesVersion) {
+        return stated != null && stated.memberId() == member && stated.rulesVersion() >= rulesVersion;
+    }
+
+    private static DirectBuffer retirement(TakeoverMark mark) {
+        return new RetirementEncoder()
+                .wrapAndApplyHeader(
+                        new UnsafeBuffer(
+                                new byte[MessageHeaderEncoder.ENCODED_LENGTH + RetirementEncoder.BLOCK_LENGTH]),
+                        0,
+                        new MessageHeaderEncoder())
+                .clusterId(mark.clusterId())
+                .takeoverId(mark.id())
+                .restoredSeq(mark.restoredSeq())
+                .buffer();
+    }
+
+    /** The retirement to send, once, or null. */
+    public DirectBuffer take() {
+        return unsent.get() == null ? null : unsent.getAndSet(null);
+    }
+}
