@@ -209,6 +209,20 @@ tests:
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertstate="firing"}[20m])', eval_time: 20m, exp_samples: []}
 
+  - name: an HTTP gateway keeps an old certificate, and its disk runs low
+    interval: 30s
+    input_series:
+      - {series: 'tallystick_gateway_certificate_expiry_timestamp_seconds{instance="a"}', values: 1200000x40}
+      - {series: 'tallystick_gateway_certificate_expiry_timestamp_seconds{instance="b"}', values: 1300000x40}
+      - {series: 'tallystick_disk_free_bytes{instance="a"}', values: 9x40}
+      - {series: 'tallystick_disk_warning_bytes{instance="a"}', values: 10x40}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 19m
+        exp_samples:
+          - {labels: '{alertname="TallystickGatewayCertificateExpires"}', value: 1}
+          - {labels: '{alertname="TallystickDiskLow"}', value: 1}
+
   - name: a FIX gateway keeps an old certificate
     interval: 30s
     input_series:

@@ -134,7 +134,7 @@ groups:
         expr: tallystick_disk_free_bytes < tallystick_disk_warning_bytes
         for: 1m
         labels: {severity: critical}
-        annotations: {summary: "The node will stop when its disk is full. Purge, or grow the volume."}
+        annotations: {summary: "On a full disk a node stops, and other processes cannot write. Purge, or grow the volume."}
       - alert: TallystickDiskFullInADay
         expr: predict_linear(tallystick_disk_free_bytes[6h], 86400) < 0
         for: 1h
@@ -460,6 +460,11 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations: {summary: "The HTTP gateway's history database is behind, so history queries fail. Check its disk."}
+      - alert: TallystickGatewayCertificateExpires
+        expr: tallystick_gateway_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "The HTTP gateway's certificate has expired, or does within 14 days. Replace its key store."}
       - alert: TallystickGatewayErrors
         expr: |-
           (rate(tallystick_gateway_requests_total{status="5xx"}[5m]) > 0.1)

@@ -23,6 +23,8 @@ public final class BackupJob {
     /** An exchange ends a block each second even where nobody trades. Following it, that alone is copied only so often. */
     public static final Duration IDLE_INTERVAL = Duration.ofMinutes(5);
 
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(10);
+
     private final BackupWriter writer;
     private final BackupSources sources;
     private final JobProgress progress;
@@ -108,6 +110,9 @@ public final class BackupJob {
             obstacle = round.outcome == null ? String.join("; ", problems) : null;
             tell(problems);
             pauseNs = round.outcome == Outcome.MORE ? 0 : interval.toNanos() - (System.nanoTime() - beganNs);
+            if (round.outcome == null) {
+                pauseNs = Math.min(pauseNs, RETRY_NS);
+            }
         }
     }
 

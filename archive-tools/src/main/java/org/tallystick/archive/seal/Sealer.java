@@ -59,7 +59,7 @@ public final class Sealer {
     private boolean hasActivity;
     private long signedNs = System.nanoTime() - IDLE_INTERVAL_NS;
     private long blockNs = System.nanoTime();
-    private long shownNs = blockNs;
+    private volatile long shownNs = blockNs;
     private volatile boolean isStopped;
     private volatile String obstacle = "it has not read a node yet";
     private volatile Status status;
@@ -111,7 +111,8 @@ public final class Sealer {
 
     /** Why it cannot seal now, or null; for any thread. */
     public String obstacle() {
-        return obstacle;
+        String why = obstacle;
+        return why == null && System.nanoTime() - shownNs > 2 * NO_BLOCK_NS ? "the sealer's thread has stalled" : why;
     }
 
     /** Seals from running nodes. If they have purged the next event, it first seals what the backups have. */

@@ -137,10 +137,12 @@ final class BackupCreateCommand extends TallyCommand {
     public Integer call() throws Exception {
         check(follows || interval == null && !pages.isGiven(), "--interval and --metrics need --follow");
         AttachmentSources attached = attached();
-        try (MetricsPages open = pages.open();
+        try (MetricsPages open = pages.needs(to).open();
                 BackupSources sources = sources(attached.seal());
                 RetentionOptions purges = retention;
-                BackupWriter writer = BackupWriter.open(to);
+                BackupWriter writer = follows
+                        ? open.retryingWrites(() -> false, this::warn, () -> BackupWriter.open(to))
+                        : BackupWriter.open(to);
                 Progress progress = progress("copying", "bytes")) {
             writer.attach(attached);
             if (followsRestores) {

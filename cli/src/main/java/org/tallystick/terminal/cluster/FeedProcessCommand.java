@@ -143,13 +143,16 @@ public final class FeedProcessCommand extends TallyCommand {
             address = address == null ? cluster.feed().address() : address;
             lifetime = ownSettings == null ? null : cluster.feed().lifetime();
         }
-        try (MetricsPages open = pages.open()) {
+        try (MetricsPages open = pages.needs(folder).open()) {
             if (open.isGiven()) {
                 log("metrics at " + open.url());
             }
             return untilCtrlC(stop::countDown, TO_STOP, () -> {
                 while (stop.getCount() > 0) {
-                    serve(way);
+                    open.retryingWrites(() -> stop.getCount() == 0 || hasOutlivedCluster(), this::log, () -> {
+                        serve(way);
+                        return null;
+                    });
                 }
                 log("stopped");
                 return ExitCodes.DONE;
@@ -168,14 +171,13 @@ public final class FeedProcessCommand extends TallyCommand {
         try (RemoteExchange exchange = wait.untilRouted(way::open);
                 FeedServer server = FeedServer.launch(checked("", () -> config(exchange, access)))) {
             pages.readiness(server::obstacle);
+            pages.liveness(server::stall);
             pages.metrics(server::metrics);
             CompletableFuture<Void> ended = server.ended();
             while (!stop.await(LOOK_MS, TimeUnit.MILLISECONDS) && (access == null || !access.hasChanged())) {
                 // Throws what the server has failed with.
                 ended.getNow(null);
-                Optional<String> reason = lifetime == null ? Optional.empty() : lifetime.reasonToEnd(System.nanoTime());
-                if (reason.isPresent()) {
-                    log("it ends: " + reason.get());
+                if (hasOutlivedCluster()) {
                     stop.countDown();
                 }
             }
@@ -185,6 +187,12 @@ public final class FeedProcessCommand extends TallyCommand {
                             + Failures.messageOf(e.getCause() instanceof Exception cause ? cause : e),
                     e);
         }
+    }
+
+    private boolean hasOutlivedCluster() {
+        Optional<String> reason = lifetime == null ? Optional.empty() : lifetime.reasonToEnd(System.nanoTime());
+        reason.ifPresent(why -> log("it ends: " + why));
+        return reason.isPresent();
     }
 
     private FeedConfig config(RemoteExchange exchange, ClusterAccess access) {

@@ -2,17 +2,37 @@ package org.tallystick.terminal.console;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.gateway.common.DiskSpace;
 import org.tallystick.gateway.common.Probes;
+import org.tallystick.gateway.common.ServerCertificate;
+import org.tallystick.gateway.common.WriteFailures;
 import org.tallystick.node.metrics.MetricsServer;
 import org.tallystick.node.metrics.PageServer;
+import org.tallystick.node.metrics.PrometheusText;
 import picocli.CommandLine.Option;
 
 /**
  * The option {@code --metrics HOST:PORT} of a long-running command, and its pages. Any thread may set what they return.
  */
 public final class MetricsPages extends SharedOptions implements AutoCloseable {
+    /** The page with a line for each problem that does not keep the process from serving yet. */
+    public static final String WARNINGS = "/warnings";
+
+    public static final String NO_LEADER = "the exchange has no leader";
+
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(3);
+
     @Option(
             names = "--metrics",
             paramLabel = "HOST:PORT",
@@ -26,6 +46,13 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
 
     private volatile Supplier<String> metrics = () -> "";
     private final Probes probes = new Probes("it is starting");
+    private volatile ServerCertificate certificate;
+
+    /** Null if the process has no files. It then reports the disk of its working directory. */
+    private volatile Path folder;
+
+    private final SlowCheck<DiskSpace> disk = new SlowCheck<>(
+            new DiskSpace(0, 0, true), () -> DiskSpace.of(Objects.requireNonNullElse(folder, Path.of(""))));
     private PageServer server;
     private String url;
 
@@ -41,9 +68,10 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
         InetSocketAddress socket = checked("--metrics ", this::socketAddress);
         try {
             server = new PageServer(socket, "metrics")
-                    .metrics(() -> metrics.get() + probes.metrics())
+                    .metrics(() -> metrics.get() + probes.metrics() + diskMetrics())
                     .probe(Probes.LIVE, () -> probes.ask(Probes.LIVE).join())
                     .probe(Probes.READY, () -> probes.ask(Probes.READY).join())
+                    .text(WARNINGS, this::warnings)
                     .start();
         } catch (IOException e) {
             throw new IllegalStateException("--metrics cannot bind " + address + ": " + e.getMessage(), e);
@@ -65,6 +93,91 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
                     + " private network, add --open-network");
         }
         return socket;
+    }
+
+    /** Names the directory of a process that can serve without writing to it; null for none. */
+    public MetricsPages uses(Path directory) {
+        folder = directory;
+        return this;
+    }
+
+    /** Names the directory of a process that is ready only while it can write there; null for none. */
+    public MetricsPages needs(Path directory) {
+        probes.require(this::diskObstacle);
+        return uses(directory);
+    }
+
+    /** Names the certificate that clients must accept; null without TLS. */
+    public MetricsPages shows(ServerCertificate shown) {
+        certificate = shown;
+        if (shown != null) {
+            probes.require(shown::obstacle);
+        }
+        return this;
+    }
+
+    private String diskObstacle() {
+        if (folder == null) {
+            return null;
+        }
+        return disk.hangs() ? "its disk does not respond" : disk.get().obstacle();
+    }
+
+    private String diskMetrics() {
+        DiskSpace space = disk.get();
+        return new PrometheusText()
+                .disk(space.isKnown() ? space.freeBytes() : -1, space.warningBytes())
+                .toString();
+    }
+
+    private String warnings() {
+        String unwritable = diskObstacle();
+        return Stream.of(
+                        unwritable == null ? disk.get().shortage() : unwritable,
+                        certificate == null ? null : certificate.warning())
+                .filter(Objects::nonNull)
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /**
+     * Runs a job that can resume from its files, and repeats it whenever the disk has rejected a write. Meanwhile the
+     * process is live, and not ready. A stop during the wait throws the failure.
+     */
+    @SuppressWarnings("PMD.AvoidCatchingGenericException") // Each library wraps the system's error in its own way.
+    public <T> T retryingWrites(BooleanSupplier isStopped, Consumer<String> log, Callable<T> job) throws Exception {
+        long quietUntilNs = System.nanoTime();
+        while (true) {
+            try {
+                return job.call();
+            } catch (IOException | RuntimeException e) {
+                String reason = WriteFailures.reasonOf(e, folder);
+                if (reason == null) {
+                    throw e;
+                }
+                liveness(() -> null);
+                notReady("it cannot write to its disk: " + reason);
+                if (System.nanoTime() - quietUntilNs >= 0) {
+                    quietUntilNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+                    log.accept("it keeps its data, and continues once it can write: " + Failures.messageOf(e));
+                }
+                if (!awaitDisk(isStopped)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Returns false if it is stopped first. */
+    private boolean awaitDisk(BooleanSupplier isStopped) {
+        long beganNs = System.nanoTime();
+        while (!isStopped.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
+            if (System.nanoTime() - beganNs >= RETRY_NS && diskObstacle() == null) {
+                return true;
+            }
+            LockSupport.parkNanos(RETRY_NS / 10);
+        }
+        return false;
     }
 
     /** Address of the metrics, once the pages are open; null without the option. */

@@ -16,6 +16,7 @@ final class ExportMetrics {
     private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final Map<List<String>, StreamLag> streams = new ConcurrentHashMap<>();
+    private volatile String shardFailure;
     private volatile long readyUntilNs = System.nanoTime();
 
     /** Adds a stream with these labels, and returns the listener for its writes. */
@@ -28,7 +29,15 @@ final class ExportMetrics {
         };
     }
 
+    /** Notes why the export of one shard has ended while the others continue; null when all begin. */
+    void onShardFailure(String why) {
+        shardFailure = why;
+    }
+
     String obstacle() {
+        if (shardFailure != null) {
+            return shardFailure;
+        }
         return System.nanoTime() - readyUntilNs < 0 ? null : "no events are reaching the store";
     }
 

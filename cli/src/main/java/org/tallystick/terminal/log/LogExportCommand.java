@@ -27,6 +27,7 @@ import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.codecs.EngineTime;
+import org.tallystick.gateway.common.WriteFailures;
 import org.tallystick.terminal.console.ClusterWait;
 import org.tallystick.terminal.console.EngineTimeConverter;
 import org.tallystick.terminal.console.ExitCodes;
@@ -143,6 +144,9 @@ public final class LogExportCommand extends TallyCommand {
     /** Not null while the export ends in order to replace its store. */
     private volatile LastRestore restore;
 
+    /** Not null while all shards end, because one could not write to their store. */
+    private volatile ExportException writeFailure;
+
     @Override
     public Integer call() throws Exception {
         check(to != null, "Say where to: --to duckdb:FILE, --to postgres://..., or --to FOLDER --format csv");
@@ -150,12 +154,17 @@ public final class LogExportCommand extends TallyCommand {
         check(candles.toNanos() % TimeUnit.SECONDS.toNanos(1) == 0, "--candles must be whole seconds");
         check(isFollowing || !rebuilds, "--rebuild-after-restore needs --follow");
         check(isFollowing || !pages.isGiven(), "--metrics needs --follow");
-        try (MetricsPages open = pages.open();
+        try (MetricsPages open = pages.needs(storeFolder()).open();
                 Progress progress = Progress.on(err(), "opening", "events", 0)) {
             open.metrics(metrics::text);
             open.readiness(metrics::obstacle);
             // What was read so far is kept.
-            return untilCtrlC(() -> isStopped = true, Duration.ofSeconds(10), () -> export(progress));
+            return untilCtrlC(
+                    () -> isStopped = true,
+                    Duration.ofSeconds(10),
+                    () -> isFollowing
+                            ? open.retryingWrites(() -> isStopped, this::warn, () -> export(progress))
+                            : export(progress));
         }
     }
 
@@ -192,6 +201,7 @@ public final class LogExportCommand extends TallyCommand {
 
     private int followAll(ShardJobs shards, Progress progress) {
         boolean hasShards = !shards.numbers().isEmpty();
+        writeFailure = null;
         while (true) {
             int exitCode = hasShards
                     ? intoShardedStore(shards, progress)
@@ -204,6 +214,9 @@ public final class LogExportCommand extends TallyCommand {
                                 progress.close();
                                 return report("", result);
                             });
+            if (writeFailure != null) {
+                throw writeFailure;
+            }
             if (restore == null) {
                 return exitCode;
             }
@@ -222,9 +235,15 @@ public final class LogExportCommand extends TallyCommand {
             ToIntFunction<ExportResult> report) {
         List<ArchiveAddress> archives = shards.archives(shard);
         try {
+            // After a failed write, only one that succeeds makes the process ready again.
+            Consumer<ExportCheckpoint> listener = onWritten.andThen(written -> pages.readiness(metrics::obstacle));
             return report.applyAsInt(
-                    export.live(archives, backup.folder(sources.cluster(), shard), end(), this::isOver, onWritten));
+                    export.live(archives, backup.folder(sources.cluster(), shard), end(), this::isOver, listener));
         } catch (ExportException e) {
+            if (WriteFailures.reasonOf(e, storeFolder()) != null) {
+                writeFailure = e;
+                return ExitCodes.FAILED;
+            }
             LastRestore found = e.isOfDivergedHistory()
                     ? LastRestore.at(archives, node -> backup.join(node, sources.cluster(), shard, this::warn))
                     : null;
@@ -242,8 +261,15 @@ public final class LogExportCommand extends TallyCommand {
         }
     }
 
+    /** Null unless the store is a file. */
+    private Path storeFolder() {
+        return RowStore.fileOf(to)
+                .map(file -> file.toAbsolutePath().getParent())
+                .orElse(null);
+    }
+
     private boolean isOver() {
-        return isStopped || restore != null;
+        return isStopped || restore != null || writeFailure != null;
     }
 
     private int intoShardedStore(ShardJobs shards, Progress progress) {
@@ -252,7 +278,8 @@ public final class LogExportCommand extends TallyCommand {
             Map<Integer, RowStore> stores = whole.open(shards.numbers(), options, progress::onNotice);
             progress.close();
             if (isFollowing) {
-                return shards.atOnce(shard -> {
+                metrics.onShardFailure(null);
+                return shards.atOnce(metrics::onShardFailure, shard -> {
                     JobProgress notices = shards.notices(shard);
                     Consumer<ExportCheckpoint> onWritten = metrics.follow("shard", Integer.toString(shard));
                     List<ArchiveAddress> archives = shards.archives(shard);

@@ -80,27 +80,27 @@ final class ShardJobs {
 
     /** Runs the jobs one after the other, and returns the greatest exit code. */
     int inTurn(IntUnaryOperator job) {
-        return numbers().stream().mapToInt(shard -> run(job, shard)).max().orElseThrow();
+        return numbers().stream().mapToInt(shard -> run(job, shard, warn)).max().orElseThrow();
     }
 
-    /** The same with a thread for each. */
-    int atOnce(IntUnaryOperator job) {
+    /** The same with a thread for each. The listener receives each failure. */
+    int atOnce(Consumer<String> onFailure, IntUnaryOperator job) {
         Executor threads = task -> new Thread(task, "export-shard").start();
         List<CompletableFuture<Integer>> jobs = numbers().stream()
-                .map(shard -> CompletableFuture.supplyAsync(() -> run(job, shard), threads))
+                .map(shard -> CompletableFuture.supplyAsync(() -> run(job, shard, warn.andThen(onFailure)), threads))
                 .toList();
         CompletableFuture.allOf(jobs.toArray(CompletableFuture<?>[]::new)).join();
         return jobs.stream().mapToInt(CompletableFuture::join).max().orElseThrow();
     }
 
     @SuppressWarnings("PMD.AvoidCatchingGenericException") // Whatever is wrong with one shard, the others continue.
-    private int run(IntUnaryOperator job, int shard) {
+    private static int run(IntUnaryOperator job, int shard, Consumer<String> onFailure) {
         try {
             return job.applyAsInt(shard);
         } catch (ParameterException e) {
             throw e;
         } catch (RuntimeException e) {
-            warn.accept("shard " + shard + ": " + Failures.messageOf(e));
+            onFailure.accept("shard " + shard + ": " + Failures.messageOf(e));
             return ExitCodes.FAILED;
         }
     }

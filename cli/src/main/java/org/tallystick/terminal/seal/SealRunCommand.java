@@ -99,11 +99,13 @@ final class SealRunCommand extends TallyCommand {
         SealTerms terms =
                 checked("", () -> new SealTerms(folder, signingKey, name, generation == null ? 0 : generation));
         checkFolders();
-        try (MetricsPages open = pages.open()) {
+        try (MetricsPages open = pages.needs(folder).open()) {
             if (open.isGiven()) {
                 say("Metrics at %s", open.url());
             }
-            return sealFromSources(terms);
+            return isFollowing
+                    ? open.retryingWrites(() -> false, this::warn, () -> sealFromSources(terms))
+                    : sealFromSources(terms);
         }
     }
 

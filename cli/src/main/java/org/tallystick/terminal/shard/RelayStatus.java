@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.tallystick.client.relay.ShardRelay;
@@ -12,6 +13,8 @@ import org.tallystick.gateway.common.Metrics;
 
 /** A relay at one moment, for the threads that serve its pages. */
 record RelayStatus(long timeNs, List<Integer> shards, Map<Integer, String> away, List<ShardRelay.Route> routes) {
+    private static final long STALE_NS = TimeUnit.SECONDS.toNanos(10);
+
     static RelayStatus of(ShardRelay relay, List<Integer> shards) {
         return new RelayStatus(System.nanoTime(), shards, relay.away(), relay.routes());
     }
@@ -28,6 +31,9 @@ record RelayStatus(long timeNs, List<Integer> shards, Map<Integer, String> away,
      * before it is reconciled, so a hold does not count.
      */
     String obstacle() {
+        if (System.nanoTime() - timeNs > STALE_NS) {
+            return "the relay's thread has stalled";
+        }
         if (routes.stream().anyMatch(route -> route.isOpen() || route.isHeld())
                 || shards.size() == 1 && away.isEmpty()) {
             return null;

@@ -8,11 +8,13 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.tallystick.gateway.common.Probes;
 import org.tallystick.terminal.console.Failures;
+import org.tallystick.terminal.console.MetricsPages;
 
 /** Reads the probes and metrics that a part serves on loopback. */
 record PartProbe(int port) {
@@ -27,6 +29,15 @@ record PartProbe(int port) {
             return "it does not answer";
         } catch (IOException e) {
             return Failures.messageOf(e);
+        }
+    }
+
+    /** None from an older build, which lacks the page. */
+    List<String> warnings() {
+        try {
+            return read(MetricsPages.WARNINGS).lines().toList();
+        } catch (IOException e) {
+            return List.of();
         }
     }
 

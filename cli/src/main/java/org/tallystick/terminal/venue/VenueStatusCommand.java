@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "status",
         description = {
-            "Shows each part, its lag, and the age of backup and seal.",
+            "Shows each part, its lag and free space, and the age of backup and seal.",
             "It needs no key and no leader, and also sees the parts that systemd runs."
         },
         exitCodeList = {
@@ -48,7 +48,8 @@ final class VenueStatusCommand extends VenueJob {
         if (isJson) {
             report(json(venue, watch, state, parts).toString());
         } else {
-            TextTable table = new TextTable("part", "state", "pid", "address", "events behind", "lag", "age", "note");
+            TextTable table =
+                    new TextTable("part", "state", "pid", "address", "events behind", "lag", "age", "free", "note");
             parts.forEach(each -> table.row(
                     each.part().name(),
                     each.state(),
@@ -57,6 +58,7 @@ final class VenueStatusCommand extends VenueJob {
                     Objects.requireNonNullElse(each.lagEvents(), -1L),
                     time(each.lagSeconds()),
                     time(each.ageSeconds()),
+                    size(each.freeBytes()),
                     Objects.toString(each.note(), "")));
             sayAll(table.lines("part", "state", "address", "note"));
             for (int shard = 0; shard < venue.file.shards; shard++) {
@@ -91,6 +93,8 @@ final class VenueStatusCommand extends VenueJob {
                     .put("lagEvents", each.lagEvents())
                     .put("lagSeconds", each.lagSeconds())
                     .put("ageSeconds", each.ageSeconds())
+                    .put("freeBytes", each.freeBytes())
+                    .put("certificateExpiry", Objects.toString(each.certificateExpiry(), null))
                     .put("note", each.note())
                     .put("metrics", Part.LOOPBACK + ":" + part.metricsPort())
                     .put("log", part.log().toString());
@@ -104,6 +108,13 @@ final class VenueStatusCommand extends VenueJob {
             }
         }
         return all;
+    }
+
+    private static String size(Long bytes) {
+        if (bytes == null) {
+            return "-";
+        }
+        return bytes < 10L << 30 ? (bytes >> 20) + " MiB" : (bytes >> 30) + " GiB";
     }
 
     private static String time(Double seconds) {

@@ -1,17 +1,27 @@
 package org.tallystick.terminal.venue;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.archive.store.RowStore;
+import org.tallystick.gateway.common.DiskSpace;
 import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.NodeStatus;
+import org.tallystick.terminal.console.MetricsPages;
+import org.tallystick.terminal.console.VenueFolder;
 import org.tallystick.terminal.desk.Wording;
 
 /** Compares each part of a venue with what the leaders had when this was created. */
@@ -62,6 +72,29 @@ final class VenueWatch {
                         .anyMatch(each -> each.getKey().startsWith("relay_route_stuck") && each.getValue() > 0)) {
             obstacle = "a route is stuck; see 'tally shards transfers'";
         }
+        List<Integer> leaderless = shardsOf(part)
+                .filter(shard ->
+                        clusters.get(shard).flatMap(ClusterStatus::leader).isEmpty())
+                .boxed()
+                .toList();
+        String outage = leaderless.isEmpty()
+                ? null
+                : venue.isSharded()
+                        ? leaderless.stream()
+                                .map(String::valueOf)
+                                .collect(Collectors.joining(", ", "no leader in shard ", ""))
+                        : MetricsPages.NO_LEADER;
+        // A part notices this only after a timeout. A backup can still copy what the nodes have.
+        if (obstacle == null
+                && part.kind() != PartKind.BACKUP
+                && leaderless.size() == shardsOf(part).count()) {
+            obstacle = outage;
+        }
+        List<String> notes = new ArrayList<>(Arrays.asList(obstacle, outage));
+        notes.addAll(metrics.isEmpty() ? List.of() : probe.warnings());
+        notes.add(process.isCurrent(venue, part) ? null : "runs with old settings");
+        Double expiry = metrics.get(part.kind().server + "_certificate_expiry_timestamp_seconds");
+        Double free = metrics.get("disk_free_bytes");
         String name =
                 part.kind().server + (part.kind() == PartKind.RELAY ? "_oldest_transfer_age_seconds" : "_lag_seconds");
         Double lag = metrics.entrySet().stream()
@@ -82,10 +115,41 @@ final class VenueWatch {
                 lagEvents(part, metrics),
                 lag,
                 age,
-                obstacle != null || process.isCurrent(venue, part) ? obstacle : "runs with old settings");
+                free == null ? freeBytes(disk(part)) : Long.valueOf(free.longValue()),
+                expiry == null ? null : Instant.ofEpochSecond(expiry.longValue()),
+                note(notes.stream()));
+    }
+
+    private static String note(Stream<String> notes) {
+        return notes.filter(Objects::nonNull)
+                .distinct()
+                .reduce((one, other) -> one + "; " + other)
+                .orElse(null);
+    }
+
+    private IntStream shardsOf(Part part) {
+        return part.shard() == Part.ALL_SHARDS ? IntStream.range(0, venue.file.shards) : IntStream.of(part.shard());
+    }
+
+    /** For a part that cannot report it. A full disk may be why, and then its log does not say so. */
+    private DiskSpace disk(Part part) {
+        Path folder = switch (part.kind()) {
+            case NODE -> venue.folder(part.shard()).resolve("node-" + part.index());
+            case BACKUP -> venue.backup(part.shard());
+            case SEAL -> venue.seal(part.shard());
+            case EXPORT -> RowStore.fileOf(venue.file.export).orElse(venue.folder);
+            case RELAY -> venue.folder;
+            default -> Path.of(part.values("--data").findFirst().orElse(VenueFolder.GATEWAYS));
+        };
+        return DiskSpace.of(venue.folder.resolve(folder));
+    }
+
+    private static Long freeBytes(DiskSpace disk) {
+        return disk.isKnown() ? disk.freeBytes() : null;
     }
 
     private PartStatus down(Part part) {
+        DiskSpace disk = disk(part);
         return new PartStatus(
                 part,
                 PartStatus.DOWN,
@@ -93,12 +157,16 @@ final class VenueWatch {
                 null,
                 null,
                 age(part),
-                running.isEmpty()
-                        ? null
-                        : part.lastLines(1).stream()
-                                .map(line -> venue.folder.relativize(part.log()) + " ends with: " + line)
-                                .findFirst()
-                                .orElse(null));
+                freeBytes(disk),
+                null,
+                note(Stream.of(
+                        disk.isFull() ? disk.obstacle() : disk.shortage(),
+                        running.isEmpty()
+                                ? null
+                                : part.lastLines(1).stream()
+                                        .map(line -> venue.folder.relativize(part.log()) + " ends with: " + line)
+                                        .findFirst()
+                                        .orElse(null))));
     }
 
     private PartStatus ofNode(Part part) {
@@ -117,14 +185,26 @@ final class VenueWatch {
                 behind(part.shard(), node.market().lastSeq()),
                 null,
                 null,
-                (obstacle == null ? Wording.word(node.role()) : obstacle)
-                        + (node.warning() == null ? "" : "; " + node.warning()));
+                freeBytes(disk(part)),
+                null,
+                note(Stream.of(
+                        obstacle == null ? Wording.word(node.role()) : obstacle,
+                        node.warning(),
+                        obstacle == null && node.isLeading() ? stalePrices(part) : null)));
+    }
+
+    /** A price feed is no part of the venue, so only the leader shows that it has stopped. */
+    private static String stalePrices(Part leader) {
+        long stale = new PartProbe(leader.metricsPort())
+                .metrics()
+                .getOrDefault("derivatives_stale{member=\"" + leader.index() + "\"}", 0.0)
+                .longValue();
+        return stale > 0 ? Wording.count(stale, "derivative") + " without a current price: check the price feed" : null;
     }
 
     private Long lagEvents(Part part, Map<String, Double> metrics) {
         String name = part.kind() == PartKind.BACKUP ? "backup_last_event" : part.kind().server + "_event_sequence";
-        return IntStream.range(0, venue.file.shards)
-                .filter(shard -> part.shard() == Part.ALL_SHARDS || part.shard() == shard)
+        return shardsOf(part)
                 .mapToObj(shard -> behind(
                         shard,
                         metrics.getOrDefault(name + "{shard=\"" + shard + "\"}", metrics.getOrDefault(name, -1.0))

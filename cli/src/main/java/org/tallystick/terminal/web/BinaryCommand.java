@@ -20,10 +20,12 @@ import org.tallystick.gateway.binary.BinaryConfig;
 import org.tallystick.gateway.binary.BinaryGateway;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.Tls;
+import org.tallystick.node.status.LeaderProbe;
 import org.tallystick.terminal.console.ClusterWait;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.MetricsPages;
+import org.tallystick.terminal.console.SlowCheck;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -74,7 +76,8 @@ public final class BinaryCommand extends TallyCommand {
     public Integer call() throws Exception {
         ServerCertificate given = server.certificate();
         InetSocketAddress address = checkOptions(given != null);
-        try (MetricsPages open = pages.open()) {
+        try (MetricsPages open = pages.uses(given == null && !server.allowsPlain() ? server.folder(connection) : null)
+                .open()) {
             if (open.isGiven()) {
                 say("Metrics      %s", open.url());
             }
@@ -146,7 +149,8 @@ public final class BinaryCommand extends TallyCommand {
         try (BinaryGateway gateway = BinaryGateway.launch(
                 new BinaryConfig(exchanges, address, certificate, maxClients, BinaryConfig.TIMEOUT, this::log))) {
             pages.metrics(gateway::metrics);
-            pages.readiness(gateway::obstacle);
+            SlowCheck<Boolean> lacksLeaders = leaderCheck(exchanges);
+            pages.shows(certificate).readiness(() -> lacksLeaders.get() ? MetricsPages.NO_LEADER : gateway.obstacle());
             pages.liveness(gateway::stall);
             say("Binary       %s", gateway.url());
             say("Ctrl-C stops the gateway.");
@@ -161,6 +165,19 @@ public final class BinaryCommand extends TallyCommand {
         } catch (CompletionException e) {
             throw new IllegalStateException(e.getCause().getMessage(), e);
         }
+    }
+
+    /** Whether all shards lack a leader. */
+    private static SlowCheck<Boolean> leaderCheck(List<ExchangeEndpoint> exchanges) {
+        List<LeaderProbe> probes = exchanges.stream()
+                .map(exchange -> new LeaderProbe(((RemoteExchange) exchange).members()))
+                .toList();
+        SlowCheck<Boolean> check = new SlowCheck<>(
+                false,
+                () -> probes.stream().filter(LeaderProbe::isLeaderMissing).count() == probes.size());
+        // A probe trusts silence only after it has reached a member.
+        check.get();
+        return check;
     }
 
     private void log(String notice) {

@@ -99,11 +99,17 @@ public final class FixCommand extends TallyCommand {
     public Integer call() throws Exception {
         ServerCertificate certificate = server.certificate();
         InetSocketAddress address = checkOptions(certificate == null ? null : certificate.context());
+        Path logFile = logFile(server.folder(connection), address.getPort());
+        pages.uses(logFile == null ? null : logFile.toAbsolutePath().getParent())
+                .shows(certificate);
         try (MetricsPages open = pages.open()) {
             if (open.isGiven()) {
                 say("Metrics      %s", open.url());
             }
-            return untilCtrlC(() -> stop.complete(null), STOP_TIMEOUT, () -> serve(address, certificate));
+            return untilCtrlC(
+                    () -> stop.complete(null),
+                    STOP_TIMEOUT,
+                    () -> open.retryingWrites(stop::isDone, this::warn, () -> serve(address, certificate)));
         }
     }
 

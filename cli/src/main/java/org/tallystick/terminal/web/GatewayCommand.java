@@ -22,6 +22,7 @@ import org.tallystick.embedded.ShardFile;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.common.Secrets;
+import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.door.TrustedProxies;
 import org.tallystick.terminal.console.ClusterWait;
@@ -186,13 +187,15 @@ public final class GatewayCommand extends TallyCommand {
 
     private final CompletableFuture<Void> stop = new CompletableFuture<>();
     private SSLContext tls;
+    private ServerCertificate certificate;
     private Path data;
 
     @Override
     public Integer call() throws Exception {
         data = server.data();
         // Wrong options are told before anything is reached.
-        checkOptions(server.tls());
+        certificate = server.certificate();
+        checkOptions(certificate == null ? null : certificate.context());
         if (cookieSecret != null) {
             Secrets.readCookieSecret(cookieSecret);
         }
@@ -207,7 +210,9 @@ public final class GatewayCommand extends TallyCommand {
         check(
                 restoredAtNs >= 0 && restoredAt.isBefore(Instant.now()),
                 "--restored-at " + restoredAt + ": expected a time between 1970 and now");
-        try (MetricsPages open = pages.open()) {
+        try (MetricsPages open = pages.needs(recorded == null ? server.folder(connection) : data)
+                .shows(certificate)
+                .open()) {
             if (open.isGiven()) {
                 say("Metrics       %s", open.url());
             }
@@ -216,7 +221,10 @@ public final class GatewayCommand extends TallyCommand {
                     timeout.plusSeconds(10),
                     recorded != null
                             ? this::serveRecorded
-                            : connection.isSharded() ? this::serveShards : this::serveLive);
+                            : () -> open.retryingWrites(
+                                    stop::isDone,
+                                    this::log,
+                                    connection.isSharded() ? this::serveShards : this::serveLive));
         }
     }
 
@@ -283,10 +291,11 @@ public final class GatewayCommand extends TallyCommand {
     }
 
     private Gateway listen() {
-        Gateway gateway = builder().listen();
+        Gateway gateway = builder().certificate(certificate).listen();
         gateway.restoredAt(Instant.EPOCH.plusNanos(restoredAtNs));
         pages.metrics(gateway::metrics);
         pages.readiness(gateway::obstacle);
+        pages.liveness(gateway::stall);
         return gateway;
     }
 

@@ -3,9 +3,7 @@ package org.tallystick.terminal.web;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
-import javax.net.ssl.SSLContext;
 import org.tallystick.gateway.common.ServerCertificate;
-import org.tallystick.gateway.common.Tls;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ServerOptions;
 import picocli.CommandLine.Option;
@@ -43,13 +41,6 @@ final class GatewayOptions extends ServerOptions {
     }
 
     /** Null without a key store. */
-    SSLContext tls() throws IOException {
-        return keyStore == null
-                ? null
-                : Tls.readKeyStore(keyStore, System.getenv().getOrDefault(PASSWORD, ""));
-    }
-
-    /** The same for a server that reloads it. */
     ServerCertificate certificate() throws IOException {
         try {
             return keyStore == null

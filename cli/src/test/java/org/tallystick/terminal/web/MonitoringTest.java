@@ -187,12 +187,19 @@ final class MonitoringTest {
     @Test
     void shouldServeTheMetricsThatRulesAndPanelsName() throws IOException {
         for (String name : List.of("gateway", "fix", "binary", "feed", "seal", "backup")) {
-            // This FIX gateway has no TLS.
+            // Only the binary gateway has TLS.
             assertEquals(
-                    "fix".equals(name) ? Set.of("fix_certificate_expiry_timestamp_seconds") : Set.of(),
+                    name.matches("fix|gateway") ? Set.of(name + "_certificate_expiry_timestamp_seconds") : Set.of(),
                     MonitoringFiles.missingFrom(page(name), "(" + name + "|process)_.*"));
         }
         assertEquals(Set.of(), MonitoringFiles.missingFrom(page("log"), "export_.*"));
+    }
+
+    @Test
+    void shouldReportFreeSpaceAtEveryProcess() throws IOException {
+        for (String name : PORTS.keySet()) {
+            assertEquals(Set.of(), MonitoringFiles.missingFrom(page(name), "disk_.*"), name);
+        }
     }
 
     @Test

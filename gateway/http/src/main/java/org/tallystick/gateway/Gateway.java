@@ -6,17 +6,20 @@ import java.net.URI;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.eclipse.jetty.util.thread.Scheduler;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.Shard;
 import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.common.Probes;
+import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.StreamLag;
 import org.tallystick.gateway.common.Worker;
 import org.tallystick.gateway.door.Allowances;
@@ -82,6 +85,7 @@ public final class Gateway implements AutoCloseable {
     public static final class Builder {
         private final GatewayConfig config;
         private TimeDecimals timeDecimals = TimeDecimals.NINE;
+        private ServerCertificate certificate;
 
         private Builder(GatewayConfig config) {
             this.config = config;
@@ -98,6 +102,15 @@ public final class Gateway implements AutoCloseable {
             return this;
         }
 
+        /**
+         * {@return this} The gateway serves this certificate in place of the configuration's, reloads it every second, and is
+         * not ready while it is invalid. Null keeps the configuration's.
+         */
+        public Builder certificate(ServerCertificate reloaded) {
+            certificate = reloaded;
+            return this;
+        }
+
         /** {@return a gateway as from {@link Gateway#launch}} */
         public Gateway launch() {
             return listen().start(config);
@@ -107,7 +120,9 @@ public final class Gateway implements AutoCloseable {
         public Gateway listen() {
             Gateway gateway = new Gateway(config);
             return gateway.orClose(() -> {
-                gateway.server = new WebServer(config);
+                gateway.server = new WebServer(config, certificate);
+                gateway.server.probes.liveness(gateway::stall);
+                gateway.server.probes.require(() -> gateway.firstReason(MarketService::historyObstacle));
                 timeDecimals.setOn(gateway.server.jetty());
                 gateway.address = gateway.server.address();
                 gateway.server.start();
@@ -261,6 +276,19 @@ public final class Gateway implements AutoCloseable {
     /** {@return why it cannot answer requests now, or null} This may wait 2 s for the exchange. */
     public String obstacle() {
         return server.probes.ask(Probes.READY).join();
+    }
+
+    /** {@return why only a restart can help it, or null} */
+    public String stall() {
+        return firstReason(MarketService::stall);
+    }
+
+    private String firstReason(Function<MarketService, String> check) {
+        return (shards == null ? Stream.ofNullable(service) : shards.services())
+                .map(check)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     /** {@return its metrics in Prometheus' text format} */

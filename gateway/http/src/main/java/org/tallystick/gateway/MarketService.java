@@ -284,6 +284,14 @@ final class MarketService implements AutoCloseable {
                                 : "the exchange does not answer, or the gateway lags behind its events");
     }
 
+    String historyObstacle() {
+        return store.obstacle();
+    }
+
+    String stall() {
+        return store.stall();
+    }
+
     /** The service is null while the gateway has none for this cluster. Takes no lock that a stalled thread could hold. */
     static void addTo(Metrics metrics, MarketService service, StreamLag lag, String... labels) {
         boolean isConnected = service != null && service.link.isConnected();

@@ -59,6 +59,7 @@ final class ShardKeeper implements AutoCloseable {
     private HistoryLoss loss;
 
     private String lastNotice = "";
+    private boolean hasSaveFailed;
 
     /** What the keepers of a gateway have in common. */
     record Shared(
@@ -176,14 +177,23 @@ final class ShardKeeper implements AutoCloseable {
             slot.refresh();
             try {
                 slot.save();
+                hasSaveFailed = false;
             } catch (IOException e) {
-                log.accept("cannot note its instruments in " + folder + ": " + e);
+                if (!hasSaveFailed) {
+                    log.accept("cannot note its instruments in " + folder + ": " + e);
+                }
+                hasSaveFailed = true;
             }
             firstTry.complete(null);
             service.savePlace();
             service.tellProgress();
             LockSupport.parkNanos(PAUSE_NS);
         }
+    }
+
+    /** Null while the shard is not served. */
+    MarketService service() {
+        return serving;
     }
 
     void addTo(Metrics metrics) {

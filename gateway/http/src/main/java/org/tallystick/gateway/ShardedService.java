@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.tallystick.client.access.Shard;
 import org.tallystick.gateway.common.Metrics;
@@ -51,6 +53,10 @@ final class ShardedService implements AutoCloseable {
         if (keepers.stream().allMatch(keeper -> keeper.firstTry.getNow(null) != null)) {
             throw keepers.get(0).firstTry.join();
         }
+    }
+
+    Stream<MarketService> services() {
+        return keepers.stream().map(ShardKeeper::service).filter(Objects::nonNull);
     }
 
     void addTo(Metrics metrics) {

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
+import javax.net.ssl.SSLContext;
 import org.agrona.CloseHelper;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.UriCompliance;
@@ -26,6 +27,7 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.common.Probes;
+import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.http.Dispatcher;
 
@@ -41,6 +43,10 @@ final class WebServer implements AutoCloseable {
     private final ServerConnector connector;
     private final GracefulHandler requests = new GracefulHandler();
     private final GatewayConfig config;
+    private final SslContextFactory.Server tls;
+
+    /** Null unless it is reloaded. */
+    private final ServerCertificate certificate;
 
     /** By the first digit of the status. */
     private final AtomicLongArray responses = new AtomicLongArray(6);
@@ -49,7 +55,8 @@ final class WebServer implements AutoCloseable {
 
     private volatile Request.Handler handler;
 
-    WebServer(GatewayConfig config) {
+    WebServer(GatewayConfig config, ServerCertificate certificate) {
+        this.certificate = certificate;
         this.config = config;
         QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 4);
         threads.setName("gateway-http");
@@ -66,10 +73,10 @@ final class WebServer implements AutoCloseable {
                 UriCompliance.Violation.SUSPICIOUS_PATH_CHARACTERS));
         // Else a token could be taken for the last one of its connection that differs only in case.
         http.setHeaderCacheCaseSensitive(true);
-        SslContextFactory.Server tls = null;
-        if (config.tls() != null) {
-            tls = new SslContextFactory.Server();
-            tls.setSslContext(config.tls());
+        SSLContext context = certificate == null ? config.tls() : certificate.context();
+        tls = context == null ? null : new SslContextFactory.Server();
+        if (tls != null) {
+            tls.setSslContext(context);
             http.addCustomizer(new SecureRequestCustomizer(false));
         }
         http.addCustomizer(config.proxies());
@@ -105,7 +112,7 @@ final class WebServer implements AutoCloseable {
         String host = config.host().matches("[^\\[]*:.*") ? "[" + config.host() + "]" : config.host();
         return config.url() != null
                 ? config.url()
-                : Sites.origin((config.tls() == null ? "http://" : "https://") + host + ":" + connector.getLocalPort());
+                : Sites.origin((tls == null ? "http://" : "https://") + host + ":" + connector.getLocalPort());
     }
 
     /** Half of the threads may wait for one store, and each shard has its own. */
@@ -126,6 +133,7 @@ final class WebServer implements AutoCloseable {
     }
 
     void addTo(Metrics metrics) {
+        ServerCertificate.addTo(metrics, certificate);
         for (int digit = 1; digit < responses.length(); digit++) {
             metrics.add(
                     "requests_total", "HTTP requests, without probes.", responses.get(digit), "status", digit + "xx");
@@ -185,6 +193,22 @@ final class WebServer implements AutoCloseable {
         });
         server.setHandler(requests);
         server.start();
+        if (certificate != null) {
+            probes.require(certificate::obstacle);
+            watchCertificate();
+        }
+    }
+
+    private void watchCertificate() {
+        server.getScheduler().schedule(this::watchCertificate, 1, TimeUnit.SECONDS);
+        certificate.watch(config.log());
+        try {
+            if (!certificate.context().equals(tls.getSslContext())) {
+                tls.reload(factory -> factory.setSslContext(certificate.context()));
+            }
+        } catch (Exception e) {
+            config.log().accept("cannot serve the new certificate: " + e);
+        }
     }
 
     /** Refuses new requests, and waits for the answers to those under way. */

@@ -212,7 +212,7 @@ final class DuckDbStore extends RowStore {
             connect(file, true);
             return hasShards ? areShardsWhole() : missingRows(readCheckpoint()) == null;
         } catch (SQLException e) {
-            if (String.valueOf(e.getMessage()).contains("WAL")) {
+            if (String.valueOf(e.getMessage()).contains("WAL") && !StoreQueries.isOfEnvironment(e)) {
                 return false;
             }
             throw e;

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.tallystick.archive.table.Column;
@@ -73,6 +74,11 @@ public abstract class RowStore implements RowSink, AutoCloseable {
     /** The same with so many megabytes of memory. */
     public static RowStore cache(Path file, int memoryMb) {
         return new DuckDbStore(file, true, memoryMb);
+    }
+
+    /** The file of the store at an address, if that is DuckDB's. */
+    public static Optional<Path> fileOf(String address) {
+        return address.startsWith(DUCKDB) ? Optional.of(Path.of(address.substring(DUCKDB.length()))) : Optional.empty();
     }
 
     private static boolean isPostgres(String address) {

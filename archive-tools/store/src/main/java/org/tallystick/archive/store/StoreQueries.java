@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.archive.table.Column;
@@ -38,6 +39,10 @@ import org.tallystick.codecs.types.RestateReason;
  * means any.
  */
 public final class StoreQueries {
+    private static final Pattern OF_ENVIRONMENT = Pattern.compile("(?i)(could not|cannot|failed to) "
+            + "(write|open file|fsync|truncate|create directory|remove|rename|move|allocate|pin|offload)"
+            + "|fsync failed|out ?of ?memory|in use by another process");
+
     private static final int TIMEOUT_S = 10;
     private static final long FIRST_STEP_EVENTS = 1 << 18;
     private static final int STEP_GROWTH = 8;
@@ -80,10 +85,16 @@ public final class StoreQueries {
         this.store = store;
     }
 
-    /** Whether a query failed because of the file, and not because it took too much time or memory. */
+    /** Whether DuckDB lacked disk space, memory or access. That says nothing about the file's content. */
+    public static boolean isOfEnvironment(Exception failure) {
+        return OF_ENVIRONMENT.matcher(String.valueOf(failure.getMessage())).find();
+    }
+
+    /** Whether a query failed because of the file, and not because it took too much time, memory or disk space. */
     public static boolean isDamage(ExportException failure) {
-        return Stream.of("IO", "Data Corruption", "FATAL", "INTERNAL", "Serialization", "Catalog")
-                .anyMatch(kind -> failure.getMessage().contains(kind + " Error"));
+        return !isOfEnvironment(failure)
+                && Stream.of("IO", "Data Corruption", "FATAL", "INTERNAL", "Serialization", "Catalog")
+                        .anyMatch(kind -> failure.getMessage().contains(kind + " Error"));
     }
 
     public List<EventRow> trades(int instrumentId, RowRange range) {

@@ -49,13 +49,7 @@ record MetricsPage(int memberId, DiskRoom room) {
     }
 
     private void writeDisk(PrometheusText text) {
-        long free = room.free();
-        if (free != DiskRoom.UNKNOWN) {
-            text.family("disk_free_bytes", "gauge", "Free space on the disk of the data folder.")
-                    .sample(free);
-        }
-        text.family("disk_warning_bytes", "gauge", "Free space below which the node warns, 0 for never.")
-                .sample(room.warning());
+        text.disk(room.free(), room.warning());
         text.family("disk_reserve_bytes", "gauge", "Free space below which the node stops, 0 for never.")
                 .sample(room.reserve());
         ScrubNote scrub = ScrubNote.read(room.folder());

@@ -54,6 +54,11 @@ public final class PageServer implements AutoCloseable {
         });
     }
 
+    /** Serves a path with 200 and a text. */
+    public PageServer text(String path, Supplier<String> text) {
+        return page(path, exchange -> answer(exchange, OK, text.get()));
+    }
+
     PageServer page(String path, HttpHandler handler) {
         paths.add(path);
         server.createContext(path, only(path, handler));

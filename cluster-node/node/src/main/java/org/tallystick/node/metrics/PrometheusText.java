@@ -30,6 +30,16 @@ public final class PrometheusText {
         return this;
     }
 
+    /** The metrics of free space, which every process has. It is negative if unknown. */
+    public PrometheusText disk(long freeBytes, long warningBytes) {
+        if (freeBytes >= 0) {
+            family("disk_free_bytes", "gauge", "Free space on the disk of the data folder.")
+                    .sample(freeBytes);
+        }
+        return family("disk_warning_bytes", "gauge", "Free space below which the process warns, 0 for never.")
+                .sample(warningBytes);
+    }
+
     public PrometheusText sample(long value) {
         return sample("", BigDecimal.valueOf(value));
     }

@@ -68,6 +68,10 @@ public final class OwnStatus {
                 reason != null || clock.filter(ClockNotes.Warning::needsConsent).isPresent());
         MemberAnswer answer =
                 MemberAnswer.of(config.memberId(), config.members().size(), state);
+        if (StatusRequest.STATE.equals(request.verb())) {
+            // A rejection reveals as much, but is counted and logged.
+            return answer;
+        }
         boolean isSnapshot = StatusRequest.SNAPSHOT.equals(request.verb());
         RejectReason refusal =
                 gate.admitOperation(request.publicKey(), isSnapshot, () -> request.isSignedFor(greeting));

@@ -13,6 +13,7 @@ import org.tallystick.codecs.keys.VerifyingKey;
  * @param publicKey null for a request without a key, as the signature
  */
 record StatusRequest(String verb, String publicKey, String signature) {
+    static final String STATE = "state";
     static final String STATUS = "status";
     static final String SNAPSHOT = "snapshot";
     static final String SETTINGS = "settings";
@@ -23,7 +24,7 @@ record StatusRequest(String verb, String publicKey, String signature) {
     static final int MAX_LENGTH = 256;
 
     private static final Pattern LINE =
-            Pattern.compile("(status|snapshot|settings)(?: ([0-9a-f]{64}) ([0-9a-f]{128}))?");
+            Pattern.compile("(state|status|snapshot|settings)(?: ([0-9a-f]{64}) ([0-9a-f]{128}))?");
 
     /** Signs with a key, unless that is null. */
     static StatusRequest of(String verb, String greeting, SigningKey key) {

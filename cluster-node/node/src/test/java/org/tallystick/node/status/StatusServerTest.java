@@ -1,6 +1,7 @@
 package org.tallystick.node.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -86,6 +87,15 @@ final class StatusServerTest {
                 told + "BAD_SIGNATURE ",
                 ask(greeting ->
                         StatusRequest.of("status", greeting, admin).line().replace("status", "snapshot")));
+    }
+
+    @Test
+    void shouldShowWithoutAKeyThatItHasNoLeader() throws IOException {
+        assertEquals("member=1 members=3 state=WAITING ", ask(greeting -> "state"));
+        assertTrue(new LeaderProbe(List.of(self)).isLeaderMissing());
+        assertFalse(
+                new LeaderProbe(List.of(new Member(self.host(), self.basePort() + 1))).isLeaderMissing(),
+                "it may be behind a firewall");
     }
 
     @Test

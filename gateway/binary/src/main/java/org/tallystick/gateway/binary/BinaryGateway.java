@@ -18,9 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.tallystick.gateway.common.Metrics;
+import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.Worker;
 
 /**
@@ -167,6 +167,9 @@ public final class BinaryGateway implements AutoCloseable {
 
     /** Why clients should go elsewhere, or null. Without a key, it learns of the cluster only from its clients' logons. */
     public String obstacle() {
+        if (System.nanoTime() - tickNs > config.timeout().toNanos()) {
+            return "the gateway's thread has stalled";
+        }
         return upstreams.stream().allMatch(this::isLeaderMissing) ? "the last logon found no leader" : null;
     }
 
@@ -181,7 +184,7 @@ public final class BinaryGateway implements AutoCloseable {
 
     /** In Prometheus' text format. For any thread. */
     public String metrics() {
-        Metrics metrics = new Metrics("binary");
+        Metrics metrics = ServerCertificate.addTo(new Metrics("binary"), config.certificate());
         connections.addTo(metrics);
         Function<Upstream, List<String>> shard = upstream ->
                 upstreams.size() == 1 ? List.of() : List.of("shard", Integer.toString(upstream.exchange.shard()));
@@ -209,12 +212,6 @@ public final class BinaryGateway implements AutoCloseable {
                         upstreams,
                         each -> isLeaderMissing(each) ? 1 : 0,
                         shard)
-                .addEach(
-                        "certificate_expiry_timestamp_seconds",
-                        "When the certificate expires.",
-                        Stream.ofNullable(config.certificate()).toList(),
-                        each -> each.certificate().getNotAfter().toInstant().getEpochSecond(),
-                        each -> List.of())
                 .text();
     }
 

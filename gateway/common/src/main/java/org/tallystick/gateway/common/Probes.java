@@ -1,6 +1,9 @@
 package org.tallystick.gateway.common;
 
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /** What a server returns at {@code /live} and {@code /ready}: null for yes, or the reason why not. Thread-safe. */
@@ -8,6 +11,7 @@ public final class Probes {
     public static final String LIVE = "/live";
     public static final String READY = "/ready";
 
+    private final List<Supplier<String>> conditions = new CopyOnWriteArrayList<>();
     private volatile Supplier<CompletableFuture<String>> obstacle;
     private volatile Supplier<String> stall = () -> null;
 
@@ -19,6 +23,11 @@ public final class Probes {
     /** Sets the check of whether the server can do its job now. It must complete within a few seconds. */
     public void readiness(Supplier<CompletableFuture<String>> why) {
         obstacle = why;
+    }
+
+    /** Adds a lasting check, whose reason comes before that of {@link #readiness}. */
+    public void require(Supplier<String> why) {
+        conditions.add(why);
     }
 
     public void notReady(String why) {
@@ -36,7 +45,16 @@ public final class Probes {
 
     /** {@return the answer of the probe at this path} */
     public CompletableFuture<String> ask(String path) {
-        return LIVE.equals(path) ? CompletableFuture.completedFuture(stall.get()) : obstacle.get();
+        String why = stall.get();
+        if (why != null || LIVE.equals(path)) {
+            return CompletableFuture.completedFuture(why);
+        }
+        return conditions.stream()
+                .map(Supplier::get)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(obstacle);
     }
 
     /** {@return readiness in Prometheus' text format} */

@@ -82,6 +82,10 @@ public final class Secrets {
 
     /** Makes a file that only its owner reads, whole or not at all. Of several processes, the first wins. */
     public static void create(Path file, String text) {
+        if (Files.exists(file)) {
+            // No draft is needed, so this also works on a full disk.
+            return;
+        }
         try {
             Path draft = Files.createTempFile(Files.createDirectories(file.getParent()), ".", ".draft");
             try {

@@ -11,12 +11,18 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.agrona.IoUtil;
 
@@ -32,17 +38,58 @@ public final class ServerCertificate {
     private static final String DEVELOPMENT_PASSWORD = "development";
 
     private static final int CACHED_SESSIONS = 1024;
+    private static final Duration WARNING_TIME = Duration.ofDays(14);
 
     private final Path file;
     private final String password;
+    private final InstantSource clock;
     private byte[] content;
     private String lastNotice = "";
-    private volatile SSLContext context;
-    private volatile X509Certificate certificate;
+
+    /** The file's content while it is rejected only for its dates, which may yet become valid. */
+    private Loaded pending;
+
+    /** Why the file is not what is served, or null. */
+    private volatile String rejection;
+
+    private volatile Loaded served;
+
+    private record Loaded(SSLContext context, X509Certificate leaf, List<X509Certificate> chain) {
+        X509Certificate firstToExpire() {
+            return chain.stream()
+                    .min(Comparator.comparing(X509Certificate::getNotAfter))
+                    .orElse(leaf);
+        }
+
+        Instant expiry() {
+            return firstToExpire().getNotAfter().toInstant();
+        }
+
+        String nameOf(X509Certificate one) {
+            return one.equals(leaf) ? "the certificate" : "the chain's certificate " + one.getSubjectX500Principal();
+        }
+
+        String whyInvalid(Instant now) {
+            if (now.isAfter(expiry())) {
+                return nameOf(firstToExpire()) + " expired at " + expiry();
+            }
+            return chain.stream()
+                    .filter(each -> now.isBefore(each.getNotBefore().toInstant()))
+                    .map(each -> nameOf(each) + " is not valid before "
+                            + each.getNotBefore().toInstant())
+                    .findFirst()
+                    .orElse(null);
+        }
+    }
 
     public ServerCertificate(Path file, String password) throws IOException {
+        this(file, password, InstantSource.system());
+    }
+
+    ServerCertificate(Path file, String password, InstantSource clock) throws IOException {
         this.file = file;
         this.password = password;
+        this.clock = clock;
         reload();
     }
 
@@ -93,25 +140,44 @@ public final class ServerCertificate {
         }
     }
 
-    /** Returns whether the file has changed. A bad file is reported once, and the last good one stays in use. */
+    /** Returns whether it has taken a new certificate. Bad content is thrown once, and the last good one stays in use. */
     public synchronized boolean reload() throws IOException {
+        try {
+            boolean isChanged = read();
+            if (pending == null) {
+                return false;
+            }
+            String invalid = served == null ? null : pending.whyInvalid(clock.instant());
+            if (invalid == null) {
+                served = pending;
+                pending = null;
+                rejection = null;
+            } else if (isChanged) {
+                throw new IOException("in " + file + ", " + invalid);
+            }
+            return invalid == null;
+        } catch (IOException e) {
+            rejection = "cannot reload the key store, so the old certificate stays: " + e.getMessage();
+            throw e;
+        }
+    }
+
+    /** Returns whether the file has changed. */
+    private boolean read() throws IOException {
+        byte[] before = content;
+        content = null;
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
             throw new IOException(file + " is missing, or is not a readable file");
         }
-        byte[] present = Files.readAllBytes(file);
-        if (Arrays.equals(present, content)) {
+        content = Files.readAllBytes(file);
+        if (Arrays.equals(before, content)) {
             return false;
         }
-        content = present;
-        KeyStore store = Tls.load(file, password);
+        pending = null;
+        KeyStore store = Tls.load(content, file, password);
         SSLContext fresh = Tls.contextOf(store, file, password);
         fresh.getServerSessionContext().setSessionCacheSize(CACHED_SESSIONS);
-        X509Certificate leaf = Tls.leafOf(store, file);
-        if (certificate != null && leaf.getNotAfter().toInstant().isBefore(Instant.now())) {
-            throw new IOException("the certificate in " + file + " has expired");
-        }
-        certificate = leaf;
-        context = fresh;
+        pending = new Loaded(fresh, Tls.leafOf(store, file), Tls.chainsOf(store, file, password));
         return true;
     }
 
@@ -128,30 +194,62 @@ public final class ServerCertificate {
 
     private String notice() {
         try {
-            boolean isNew = reload();
-            Instant expiry = certificate.getNotAfter().toInstant();
-            if (expiry.isBefore(Instant.now())) {
-                return "the certificate expired at " + expiry + ", so clients reject it";
+            if (reload()) {
+                return "new connections get the new certificate, which expires at " + served.expiry();
             }
-            return isNew ? "new connections get the new certificate, which expires at " + expiry : "";
-        } catch (IOException e) {
-            return "cannot reload the key store, so the old certificate stays: " + e.getMessage();
+        } catch (IOException ignored) {
+            // The warning has it.
         }
+        return joined(obstacle(), warning());
+    }
+
+    private static String joined(String... notes) {
+        return Stream.of(notes).filter(Objects::nonNull).collect(Collectors.joining("; "));
+    }
+
+    /** {@return why verifying clients cannot connect now, or null} */
+    public String obstacle() {
+        String invalid = served.whyInvalid(clock.instant());
+        return invalid == null ? null : invalid + ", so clients reject it";
+    }
+
+    /** {@return a warning of an expiry within 14 days and of a rejected file, or null} */
+    public String warning() {
+        Loaded shown = served;
+        Duration left = Duration.between(clock.instant(), shown.expiry());
+        String text = joined(
+                left.isNegative() || left.compareTo(WARNING_TIME) > 0
+                        ? null
+                        : shown.nameOf(shown.firstToExpire()) + " expires at " + shown.expiry() + ", within "
+                                + WARNING_TIME.toDays() + " days",
+                rejection);
+        return text.isEmpty() ? null : text;
+    }
+
+    /** Adds the expiry to a gateway's metrics, and returns them. The certificate is null without TLS. */
+    public static Metrics addTo(Metrics metrics, ServerCertificate certificate) {
+        return metrics.addEach(
+                "certificate_expiry_timestamp_seconds",
+                "When the first certificate of the served chain expires.",
+                Stream.ofNullable(certificate).toList(),
+                each -> each.served.expiry().getEpochSecond(),
+                each -> List.of());
     }
 
     public SSLContext context() {
-        return context;
+        return served.context;
     }
 
     public X509Certificate certificate() {
-        return certificate;
+        return served.leaf;
     }
 
     /** The certificate as clients are given it. */
     public String pem() throws IOException {
         try {
             return "-----BEGIN CERTIFICATE-----\n"
-                    + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(certificate.getEncoded())
+                    + Base64.getMimeEncoder(64, new byte[] {'\n'})
+                            .encodeToString(certificate().getEncoded())
                     + "\n-----END CERTIFICATE-----\n";
         } catch (GeneralSecurityException e) {
             throw Tls.unreadable(file, e);

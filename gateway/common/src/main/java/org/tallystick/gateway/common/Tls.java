@@ -6,8 +6,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAKey;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
@@ -17,8 +24,9 @@ public final class Tls {
 
     /** {@return a context with the key and certificate of a PKCS #12 file} */
     public static SSLContext readKeyStore(Path keyStore, String secret) throws IOException {
-        KeyStore store = load(keyStore, secret);
+        KeyStore store = load(Files.readAllBytes(keyStore), keyStore, secret);
         leafOf(store, keyStore);
+        chainsOf(store, keyStore, secret);
         return contextOf(store, keyStore, secret);
     }
 
@@ -36,8 +44,45 @@ public final class Tls {
         throw new IOException(file + " has no encrypted private key with a certificate");
     }
 
-    static KeyStore load(Path keyStore, String secret) throws IOException {
-        byte[] bytes = Files.readAllBytes(keyStore);
+    /** All certificates that clients may be shown. Throws if a key does not belong to its certificate. */
+    static List<X509Certificate> chainsOf(KeyStore store, Path file, String secret) throws IOException {
+        List<X509Certificate> all = new ArrayList<>();
+        try {
+            for (String alias : Collections.list(store.aliases())) {
+                Certificate[] chain = store.getCertificateChain(alias);
+                if (chain != null && store.getKey(alias, secret.toCharArray()) instanceof PrivateKey key) {
+                    if (!isPair(key, chain[0])) {
+                        throw new IOException("the key in " + file + " does not belong to its certificate");
+                    }
+                    Stream.of(chain).map(X509Certificate.class::cast).forEach(all::add);
+                }
+            }
+        } catch (GeneralSecurityException e) {
+            throw unreadable(file, e);
+        }
+        return all;
+    }
+
+    private static boolean isPair(PrivateKey key, Certificate leaf) throws GeneralSecurityException {
+        if (key instanceof RSAKey own) {
+            return leaf.getPublicKey() instanceof RSAKey shown
+                    && own.getModulus().equals(shown.getModulus());
+        }
+        Signature signature = Signature.getInstance(
+                switch (key.getAlgorithm()) {
+                    case "EC" -> "SHA256withECDSA";
+                    case "DSA" -> "SHA256withDSA";
+                    default -> key.getAlgorithm();
+                });
+        signature.initSign(key);
+        signature.update(leaf.getEncoded());
+        byte[] signed = signature.sign();
+        signature.initVerify(leaf.getPublicKey());
+        signature.update(leaf.getEncoded());
+        return signature.verify(signed);
+    }
+
+    static KeyStore load(byte[] bytes, Path keyStore, String secret) throws IOException {
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(new ByteArrayInputStream(bytes), secret.toCharArray());

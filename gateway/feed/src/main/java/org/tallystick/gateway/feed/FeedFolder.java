@@ -72,19 +72,21 @@ final class FeedFolder implements AutoCloseable {
         }
     }
 
-    /** The newest intact snapshot, or null if there is none. */
+    /** The newest intact snapshot, or null if there is none. A file that cannot be read is kept, and that is thrown. */
     ReaderState load() {
         hasBegun = true;
         for (Path file : List.of(newer, older)) {
             try {
                 ReaderState state = ReaderState.restore(Files.readAllBytes(file));
-                history();
+                readStart();
                 return state;
             } catch (NoSuchFileException e) {
                 // The folder is new, or a save was cut off.
-            } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
+            } catch (DamageException | IllegalArgumentException e) {
                 log.accept(file + " is rejected: " + e.getMessage());
                 IoUtil.delete(file.toFile(), true);
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot read the snapshot in " + folder + ": " + e, e);
             }
         }
         hasBegun = false;
@@ -129,13 +131,17 @@ final class FeedFolder implements AutoCloseable {
         }
     }
 
+    private HistoryStart readStart() throws IOException {
+        long[] numbers = Files.notExists(start) ? new long[0] : NumberFile.read(start);
+        if (numbers.length != 2) {
+            throw new DamageException(null, start + " does not hold two numbers");
+        }
+        return new HistoryStart(start.getParent(), numbers[0], numbers[1]);
+    }
+
     HistoryStart history() {
         try {
-            long[] numbers = NumberFile.read(start);
-            if (numbers.length != 2) {
-                throw new IOException("it does not hold two numbers");
-            }
-            return new HistoryStart(start.getParent(), numbers[0], numbers[1]);
+            return readStart();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + start + ": " + e.getMessage(), e);
         }
@@ -154,11 +160,13 @@ final class FeedFolder implements AutoCloseable {
         saving = CompletableFuture.runAsync(
                 () -> {
                     before.run();
-                    try {
+                    try (AtomicFile next = AtomicFile.of(newer, AtomicFile.DRAFT)) {
+                        // The older snapshot gives way only to one that is on the disk.
+                        force(Files.write(next.draft(), state));
                         if (Files.exists(newer)) {
                             Files.move(newer, older, StandardCopyOption.ATOMIC_MOVE);
                         }
-                        replace(newer, state);
+                        next.commit();
                     } catch (IOException e) {
                         throw new UncheckedIOException(
                                 "cannot save the snapshot in " + folder + ": " + e.getMessage(), e);

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
@@ -23,6 +24,8 @@ import org.tallystick.client.transport.FeedAddress;
  */
 public final class FeedServer implements AutoCloseable {
     private static final int BACKLOG = 4096;
+    private static final long PAUSED_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long STUCK_NS = TimeUnit.MINUTES.toNanos(2);
 
     private final FeedConfig config;
     private final FeedFolder folder;
@@ -200,7 +203,18 @@ public final class FeedServer implements AutoCloseable {
 
     /** {@return why it cannot give readers the present market, or null} For any thread. */
     public String obstacle() {
-        return obstacle;
+        String why = obstacle;
+        return why == null ? stallOver(PAUSED_NS) : why;
+    }
+
+    /** {@return why only a restart can help it, or null} For any thread. */
+    public String stall() {
+        return stallOver(STUCK_NS);
+    }
+
+    private String stallOver(long limitNs) {
+        ServedMarket market = readers.market();
+        return market != null && market.stalledNs() > limitNs ? "the feed's thread has stalled" : null;
     }
 
     /** {@return the number of the last event that it has read} For any thread. */

@@ -27,7 +27,7 @@ final class HistoryCompletion implements AutoCloseable {
         result = config.backup() == null || !served.isShorterThan(config.keep())
                 ? CompletableFuture.completedFuture(false)
                 : CompletableFuture.supplyAsync(
-                                this::fill,
+                                this::complete,
                                 task -> Readers.thread(task, "feed-completion").start())
                         .exceptionally(failure -> {
                             config.log()
@@ -43,7 +43,12 @@ final class HistoryCompletion implements AutoCloseable {
         return result.getNow(false);
     }
 
-    private boolean fill() {
+    private boolean complete() {
+        WriteRetry.run(config, () -> isClosed, this::fill);
+        return !isClosed;
+    }
+
+    private void fill() {
         try (FeedFolder folder = new FeedFolder(path, config.log())) {
             ReaderState state = folder.load();
             if (state == null) {
@@ -52,7 +57,6 @@ final class HistoryCompletion implements AutoCloseable {
                 folder.beginHistory(1);
             }
             fill(folder, state);
-            return !isClosed;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -39,7 +39,7 @@ final class HistoryRebuild implements AutoCloseable {
         if (history.hasNewGaps() && running.isDone()) {
             Map<Integer, Gap> gaps = history.takeGaps();
             running = CompletableFuture.runAsync(
-                            () -> run(gaps),
+                            () -> WriteRetry.run(config, () -> isClosed, () -> run(gaps)),
                             task -> Readers.thread(task, "feed-rebuild").start())
                     .exceptionally(failure -> {
                         config.log()

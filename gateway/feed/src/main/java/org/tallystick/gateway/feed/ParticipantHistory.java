@@ -1,7 +1,7 @@
 package org.tallystick.gateway.feed;
 
 import java.io.IOException;
-import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -35,6 +35,9 @@ final class ParticipantHistory {
 
     /** Of the last segment, with the pending blocks that are closed. */
     private int length;
+
+    /** Whether a failed write may have left a part of the pending blocks, which would read as damage. */
+    private boolean isTorn;
 
     private long lastSeq;
     private long lastReportSeq;
@@ -156,9 +159,14 @@ final class ParticipantHistory {
     private void flush() throws IOException {
         length += pending.endBlock();
         if (pending.length() > 0) {
-            try (OutputStream out =
-                    Files.newOutputStream(last.file(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-                pending.drainTo(out);
+            try (FileChannel out =
+                    FileChannel.open(last.file(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+                if (isTorn) {
+                    out.truncate(length - pending.length());
+                }
+                isTorn = true;
+                pending.drainTo(Channels.newOutputStream(out));
+                isTorn = false;
             }
             written.add(last.file());
         }

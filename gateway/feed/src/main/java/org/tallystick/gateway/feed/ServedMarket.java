@@ -3,6 +3,7 @@ package org.tallystick.gateway.feed;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -54,6 +55,7 @@ final class ServedMarket implements AutoCloseable {
     /** By the participant of the key. Guarded by itself. */
     private final Turns<StateRequest> requests = new Turns<>();
 
+    private final AtomicLong polledNs = new AtomicLong(System.nanoTime());
     private final long firstSeq;
     private long savedSeq;
     private long savedNs = System.nanoTime();
@@ -109,6 +111,7 @@ final class ServedMarket implements AutoCloseable {
     /** Begins to follow the exchange. */
     void connect() {
         feed.connect(config.exchange().eventStreamConfig().feeds(List.of()));
+        polledNs.set(System.nanoTime());
         readers.serve(this);
     }
 
@@ -185,6 +188,7 @@ final class ServedMarket implements AutoCloseable {
             checkedSeq = feed.seq();
         }
         long nowNs = System.nanoTime();
+        polledNs.lazySet(nowNs);
         if (hasRequests && nowNs - stateDueNs >= 0) {
             answer(nextRequest());
             stateDueNs = nowNs + Math.max(LEAST_STATE_PAUSE_NS, STATE_SHARE * (System.nanoTime() - nowNs));
@@ -282,6 +286,11 @@ final class ServedMarket implements AutoCloseable {
      */
     long oldestStateSeq() {
         return folder.oldestSeq().orElse(firstSeq);
+    }
+
+    /** Time since its last poll. For any thread. */
+    long stalledNs() {
+        return System.nanoTime() - polledNs.get();
     }
 
     /** For any thread. */

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -103,6 +104,23 @@ class HistoryTest {
 
     private static List<Long> range(long first, long last) {
         return LongStream.rangeClosed(first, last).boxed().toList();
+    }
+
+    @Test
+    void shouldKeepSnapshotsThatItCannotReplaceOrRead() throws IOException {
+        Path newer = Files.writeString(folder.resolve("state"), "newer");
+        Path older = Files.writeString(folder.resolve("state.before"), "older");
+        Files.createDirectories(folder.resolve("state.draft/obstacle"));
+        try (FeedFolder files = new FeedFolder(folder, line -> {})) {
+            files.save(() -> {}, new byte[1], () -> {});
+            assertThrows(UncheckedIOException.class, files::awaitSaved);
+            assertEquals("newer older", Files.readString(newer) + " " + Files.readString(older));
+
+            Files.delete(newer);
+            Files.createDirectory(newer);
+            assertThrows(UncheckedIOException.class, files::load);
+            assertTrue(Files.exists(newer) && Files.exists(older));
+        }
     }
 
     @Test

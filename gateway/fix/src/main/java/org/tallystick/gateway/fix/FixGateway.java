@@ -6,12 +6,12 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.ConnectionListener;
@@ -74,6 +74,7 @@ public final class FixGateway implements AutoCloseable {
 
     // For the probes.
     private CompletableFuture<?> question = CompletableFuture.completedFuture(null);
+    private volatile String ending;
     private volatile boolean isProbed;
     private volatile boolean isConnected = true;
     private volatile boolean isAnswerDue;
@@ -179,7 +180,8 @@ public final class FixGateway implements AutoCloseable {
 
         @Override
         public void onEnded(String detail) {
-            config.log().accept("the connection to the exchange has ended: " + detail);
+            ending = "the connection to the exchange has ended: " + detail;
+            config.log().accept(ending);
         }
     }
 
@@ -266,9 +268,12 @@ public final class FixGateway implements AutoCloseable {
     public String obstacle() {
         isProbed = true;
         if (!isConnected) {
-            return "it has no connection to the exchange";
+            return Objects.requireNonNullElse(ending, "it has no connection to the exchange");
         }
-        return isAnswerDue && System.nanoTime() - askedNs > ANSWER_NS ? "the exchange does not answer" : stall();
+        if (System.nanoTime() - roundNs > ANSWER_NS) {
+            return "the gateway's thread has stalled";
+        }
+        return isAnswerDue && System.nanoTime() - askedNs > ANSWER_NS ? "the exchange does not answer" : null;
     }
 
     /** What shows that its thread is stuck, or null. */
@@ -293,20 +298,14 @@ public final class FixGateway implements AutoCloseable {
 
     /** In the text format of Prometheus. */
     public String metrics() {
-        return CompletableFuture.supplyAsync(sessions::metrics, this::post)
+        Metrics metrics = CompletableFuture.supplyAsync(sessions::metrics, this::post)
                 .completeOnTimeout(new Metrics("fix"), STOP_NS, TimeUnit.NANOSECONDS)
                 .join()
                 .add(
                         "lag_seconds",
                         "Duration of the last probe's round trip through the log, finished or not.",
-                        (isAnswerDue ? System.nanoTime() - askedNs : roundTripNs) / 1e9)
-                .addEach(
-                        "certificate_expiry_timestamp_seconds",
-                        "When the certificate expires.",
-                        Stream.ofNullable(certificate).toList(),
-                        each -> each.certificate().getNotAfter().toInstant().getEpochSecond(),
-                        each -> List.of())
-                .text();
+                        (isAnswerDue ? System.nanoTime() - askedNs : roundTripNs) / 1e9);
+        return ServerCertificate.addTo(metrics, certificate).text();
     }
 
     private void post(Runnable task) {

@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -44,12 +45,14 @@ import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReaderState;
 import org.tallystick.codecs.schema.Names;
+import org.tallystick.gateway.common.DiskSpace;
 import org.tallystick.gateway.common.Worker;
+import org.tallystick.gateway.common.WriteFailures;
 import org.tallystick.gateway.http.ApiException;
 
 /**
  * A gateway's own DuckDB file, fed by a reader and a thread of its own. Nothing of it is believed before the stream has
- * shown the same running hash at its end; whatever goes wrong with it, it is deleted and made anew.
+ * shown the same running hash at its end; if its content is wrong, it is rebuilt. A failed write never deletes it.
  */
 public final class HistoryStore implements AutoCloseable {
     static final int BOOK_DEPTH = 10;
@@ -66,6 +69,7 @@ public final class HistoryStore implements AutoCloseable {
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long IDLE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long MAX_DELAY_NS = TimeUnit.MINUTES.toNanos(5);
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final Supplier<Path> folder;
     private final Origin origin;
@@ -84,6 +88,12 @@ public final class HistoryStore implements AutoCloseable {
     private StoreQueries queries;
     private volatile long storedSeq = -1;
     private volatile ExportException damage;
+
+    /** Why the last attempt to write failed; null after one that succeeded. Anybody may read it, so it has no path. */
+    private volatile String writeFailure;
+
+    private volatile boolean lacksEvents;
+    private volatile boolean hasDied;
     private volatile HistoryStart start = HistoryStart.WHOLE;
     private volatile HistoryStart booksStart = HistoryStart.WHOLE;
 
@@ -148,8 +158,10 @@ public final class HistoryStore implements AutoCloseable {
         this.origin = origin;
         this.limits = limits;
         this.log = log;
-        worker = new Worker(
-                "gateway-history", this::run, failure -> log.accept("there is no history: " + failure.getMessage()));
+        worker = new Worker("gateway-history", this::run, failure -> {
+            hasDied = true;
+            log.accept("there is no history: " + failure.getMessage());
+        });
     }
 
     private synchronized void begin() {
@@ -191,6 +203,22 @@ public final class HistoryStore implements AutoCloseable {
         begin();
         wantedSeq.accumulateAndGet(seq, Math::max);
         worker.wake();
+    }
+
+    /** {@return why a store that has begun cannot grow, or null} */
+    public String obstacle() {
+        String failed = writeFailure;
+        if (failed != null) {
+            return failed;
+        }
+        return lacksEvents
+                ? "the history cannot read the event stream, and the gateway's log says why"
+                : DiskSpace.of(file.getParent()).obstacle();
+    }
+
+    /** {@return why it will never grow again, or null} */
+    public String stall() {
+        return hasDied ? "the history's thread has ended, and the gateway's log says why" : null;
     }
 
     /** {@return the last event that it has} */
@@ -236,6 +264,10 @@ public final class HistoryStore implements AutoCloseable {
             long deadlineNs = System.nanoTime() + WAIT_NS;
             boolean isInTime = turn.tryLock(WAIT_NS, TimeUnit.NANOSECONDS);
             while (isInTime && storedSeq < seq) {
+                String failed = hasDied ? stall() : writeFailure;
+                if (failed != null) {
+                    throw unavailable(failed);
+                }
                 isInTime = !worker.isClosed() && grown.awaitNanos(deadlineNs - System.nanoTime()) > 0;
             }
             if (!isInTime) {
@@ -263,24 +295,69 @@ public final class HistoryStore implements AutoCloseable {
 
     private void run() {
         boolean isPurged = false;
-        for (long delayNs = PARK_NS; !worker.isClosed(); delayNs = Math.min(MAX_DELAY_NS, 8 * delayNs)) {
+        long delayNs = PARK_NS;
+        while (!worker.isClosed()) {
             try (RowStore store = RowStore.cache(file, limits.memoryMb)) {
                 feed(store, isPurged);
             } catch (CancellationException e) {
                 return;
             } catch (RuntimeException e) {
                 isPurged = e instanceof EventsPurgedException && origin.savedFeed != null;
+                if (e instanceof ExportException failure && !isOfContent(failure)) {
+                    awaitDisk(failure);
+                    continue;
+                }
                 boolean isOfStore = isPurged || e instanceof ExportException;
                 log.accept("the history in " + file + (isOfStore ? " is rebuilt: " : " is opened again: ")
                         + e.getMessage());
+                lacksEvents = !isOfStore;
                 if (isOfStore) {
                     IoUtil.delete(beside(".wal").toFile(), true);
                     IoUtil.delete(file.toFile(), true);
                 }
             }
-            for (long untilNs = System.nanoTime() + delayNs; untilNs - System.nanoTime() > 0 && !worker.isClosed(); ) {
-                LockSupport.parkNanos(untilNs - System.nanoTime());
-            }
+            pause(delayNs);
+            delayNs = Math.min(MAX_DELAY_NS, 8 * delayNs);
+        }
+    }
+
+    /** Whether a failure shows that the file's content is wrong. It may be the only copy of purged events, so doubt keeps it. */
+    private boolean isOfContent(ExportException failure) {
+        if (StoreQueries.isOfEnvironment(failure) || failure.getCause() instanceof IOException) {
+            return false;
+        }
+        if (!WriteFailures.isOfStorage(failure)) {
+            return true;
+        }
+        return WriteFailures.reasonOf(failure, file.getParent()) == null
+                && (!failure.equals(damage) || StoreQueries.isDamage(failure));
+    }
+
+    private void awaitDisk(ExportException failure) {
+        String why = "the history cannot be written to its disk: "
+                + Objects.requireNonNullElse(
+                        WriteFailures.reasonOf(failure, file.getParent()), "the gateway's log says why");
+        if (!why.equals(writeFailure)) {
+            log.accept("the history in " + file + " is kept, and continues once it can be written: "
+                    + failure.getMessage());
+        }
+        publish(-1, () -> writeFailure = why);
+        do {
+            pause(RETRY_NS);
+        } while (!worker.isClosed() && DiskSpace.of(file.getParent()).obstacle() != null);
+    }
+
+    private void onSound() {
+        if (writeFailure != null) {
+            log.accept("the history is written again");
+        }
+        writeFailure = null;
+        lacksEvents = false;
+    }
+
+    private void pause(long delayNs) {
+        for (long untilNs = System.nanoTime() + delayNs; untilNs - System.nanoTime() > 0 && !worker.isClosed(); ) {
+            LockSupport.parkNanos(untilNs - System.nanoTime());
         }
     }
 
@@ -302,6 +379,7 @@ public final class HistoryStore implements AutoCloseable {
             store.write(batch);
             batch.release();
             deleteOld(retention, batch.checkpoint().engineTimeNs());
+            onSound();
         });
         try (ExportFeed feed = new ExportFeed(OPTIONS, names, from, sink, BATCH_EVENTS)
                         .resume(origin.canSeek ? store.books() : null, log);
@@ -318,7 +396,14 @@ public final class HistoryStore implements AutoCloseable {
                 int work = source.poll().getAsInt();
                 boolean isWanted = wantedSeq.get() > storedSeq;
                 if (work == 0) {
-                    if (isWanted && feed.reached().lastSeq() >= wantedSeq.get()
+                    boolean isRecovering = writeFailure != null || lacksEvents;
+                    if (isRecovering
+                            && feed.reached().lastSeq() == storedSeq
+                            && source.isIdleAtEnd().getAsBoolean()) {
+                        onSound();
+                    }
+                    if (isRecovering
+                            || isWanted && feed.reached().lastSeq() >= wantedSeq.get()
                             || System.nanoTime() - flushedNs > FLUSH_INTERVAL_NS) {
                         feed.flush();
                         flushedNs = System.nanoTime();

@@ -1,0 +1,47 @@
+package org.tallystick.node.status;
+
+import java.io.IOException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.List;
+import org.tallystick.node.Member;
+import org.tallystick.node.local.NodeStatus;
+
+/** Finds out without a key whether a cluster has a leader. A member without one is in an election. For one thread at a time. */
+public final class LeaderProbe {
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    private final List<Member> members;
+    private int first;
+    private boolean hasReachedAny;
+
+    public LeaderProbe(List<Member> members) {
+        this.members = List.copyOf(members);
+    }
+
+    /** False if no member has ever been reached, because a firewall may close their TCP port to this machine. */
+    public boolean isLeaderMissing() {
+        for (int i = 0; i < members.size(); i++) {
+            if (mayTakePart(members.get(first))) {
+                return false;
+            }
+            first = (first + 1) % members.size();
+        }
+        return hasReachedAny;
+    }
+
+    private boolean mayTakePart(Member member) {
+        try {
+            MemberAnswer answer = new StatusClient(member, null, TIMEOUT).ask(StatusRequest.STATE);
+            hasReachedAny = true;
+            return answer.status().state() == NodeStatus.State.UP;
+        } catch (SocketException | SocketTimeoutException | UnknownHostException e) {
+            return false;
+        } catch (IOException e) {
+            // An older build closes the connection without a response.
+            return true;
+        }
+    }
+}
