@@ -1,5 +1,6 @@
 package org.tallystick.node;
 
+import org.tallystick.node.consensus.Placement;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.Cluster;
@@ -246,6 +247,11 @@ public final class ExchangeNode implements Agent {
 
     Duration maxBatchInterval() {
         return maxBatchInterval;
+    }
+
+    /** Before the start. */
+    void placement(Placement sites) {
+        parts.placement = sites;
     }
 
     boolean hadLogAtStart() {

@@ -1,5 +1,6 @@
 package org.tallystick.node;
 
+import org.tallystick.node.consensus.Placement;
 import io.aeron.AeronCounters;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -59,6 +60,7 @@ public final class NodeMain {
 
     private long scrubRate;
     private Duration maxBatchInterval;
+    private Placement placement;
 
     private NodeMain(
             NodeConfig config,
@@ -100,6 +102,7 @@ public final class NodeMain {
         HostNames.shortenJvmCache();
         long scrubRate;
         Duration maxBatchInterval;
+        Placement placement;
         NodeConfig config;
         SettingsNote note;
         Duration warmUp;
@@ -116,6 +119,7 @@ public final class NodeMain {
             }
             scrubRate = settings.scrubRate();
             maxBatchInterval = settings.maxBatchInterval();
+            placement = settings.placement();
             config = settings.config();
             note = new SettingsNote(settings, config);
             clockRule = settings.clockRule();
@@ -127,6 +131,7 @@ public final class NodeMain {
         NodeMain main = new NodeMain(config, note, warmUp, clockRule, service, copier, out);
         main.scrubRate = scrubRate;
         main.maxBatchInterval = maxBatchInterval;
+        main.placement = placement;
         return main.run();
     }
 
@@ -249,6 +254,7 @@ public final class NodeMain {
                 + (config.isSharedMemoryAlone() ? ", alone" : ", members " + config.members())
                 + "; " + AccessConfig.describe(config.access().areKeysRequired(config.self())));
         node.scrubRate(scrubRate);
+        node.placement(placement);
         node.maxBatchInterval(maxBatchInterval);
         try {
             if (!node.startAfter(() -> {

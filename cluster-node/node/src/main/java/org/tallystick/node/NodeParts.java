@@ -1,5 +1,7 @@
 package org.tallystick.node;
 
+import org.tallystick.node.consensus.SitePreference;
+import org.tallystick.node.consensus.Placement;
 import io.aeron.Aeron;
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
@@ -81,6 +83,9 @@ final class NodeParts {
     /** Whether somebody starts the node again after a {@link StartAnewException}. */
     private final boolean isStartedAnew;
 
+    Placement placement = Placement.NONE;
+
+    private SitePreference preference;
     private NodeContexts launched;
     private MediaDriver driver;
 
@@ -213,6 +218,7 @@ final class NodeParts {
 
     void launchOthers(NodeContexts contexts, NodeStorage storage, EmptyStart emptyStart) {
         launched = contexts;
+        preference = new SitePreference(placement, () -> node.clock().clocks.logTime().position(), log::info);
         node.times().watchThisThread();
         launchArchive(contexts, storage);
         launchOwnConnections(contexts);
@@ -331,6 +337,7 @@ final class NodeParts {
         if (otherService == null && consensus.dutyCycleTracker() instanceof TermGuard guard) {
             watchCatchUps(guard);
             node.clock().clocks.attachTo(guard);
+            preference.attachTo(guard);
         }
         if (storage.isCatchingUp()) {
             holdBack(consensus, storage);
@@ -428,6 +435,7 @@ final class NodeParts {
         exchange.reportTimesTo((termId, logPosition, logTimeNs, engine, counters) -> {
             node.clock().onTimer(termId, logPosition, logTimeNs, engine, counters);
             node.times().publish(counters);
+            preference.publish(counters);
         });
         StallWatch stalls = new StallWatch(
                 node::isReady,

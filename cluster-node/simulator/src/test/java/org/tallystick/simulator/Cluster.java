@@ -1,5 +1,6 @@
 package org.tallystick.simulator;
 
+import java.util.function.BooleanSupplier;
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
 import io.aeron.cluster.ElectionState;
@@ -30,6 +31,7 @@ final class Cluster {
 
     final List<Member> members = new ArrayList<>();
     final RaftProperties properties = new RaftProperties(members);
+    final SiteProperties sites = new SiteProperties(this);
     final Map<Integer, LogPublication> publications = new HashMap<>();
     final Scenario scenario;
     final Network network;
@@ -93,7 +95,7 @@ final class Cluster {
         awaitNextFault();
         while (!faults.isEmpty()) {
             boolean isCalm = target == null && network.now - changeTick > CALM_TICKS;
-            if (network.now >= faultTick || isCalm) {
+            if ((network.now >= faultTick || isCalm) && !awaitsHandover()) {
                 inflict();
             }
             tick();
@@ -110,8 +112,51 @@ final class Cluster {
             }
             tick();
         }
+        long recoveryTicks = network.now - healed;
+        if (scenario.sites() != Scenario.Sites.NONE) {
+            sites.checkEnd();
+        }
         members.forEach(properties::checkTerms);
-        coverage.countRun(properties.committed.end() / Log.ENTRY_LENGTH, network.now - healed);
+        coverage.countRun(properties.committed.end() / Log.ENTRY_LENGTH, recoveryTicks);
+    }
+
+    /** Faults would otherwise come too often for any handover. Some hit the hold, and others its election. */
+    private boolean awaitsHandover() {
+        if (scenario.sites() == Scenario.Sites.NONE || target != null || faults.element().other() % 4 == 0) {
+            return false;
+        }
+        Member leader = leader();
+        if (leader != null && leader.isHolding()) {
+            faultTick = network.now + PATIENCE_TICKS;
+            changeTick = network.now;
+            return faults.element().state() != null && faults.element().other() % 4 > 1;
+        }
+        return leader != null
+                && !sites.isPreferred(leader)
+                && network.now - faultTick < 3 * SiteProperties.SHORTEST_WAIT_TICKS;
+    }
+
+    /** Null if there is none whose election is over. */
+    Member leader() {
+        return members.stream()
+                .filter(Member::leads)
+                .max(Comparator.comparingLong(Member::leaderTerm))
+                .orElse(null);
+    }
+
+    void runFor(int ticks) {
+        runUntil(() -> false, ticks);
+    }
+
+    /** Returns whether the condition came true within so many ticks. */
+    boolean runUntil(BooleanSupplier condition, int ticks) {
+        for (int tick = 0; tick < ticks; tick++) {
+            tick();
+            if (condition.getAsBoolean()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void tick() {
@@ -126,7 +171,7 @@ final class Cluster {
     }
 
     /** Whether all follow one leader, and have applied an entry that it has appended since they do. */
-    private boolean hasRecovered() {
+    boolean hasRecovered() {
         List<Member> leaders = members.stream().filter(Member::isLeader).toList();
         if (leaders.size() != 1 || members.stream().anyMatch(member -> member.state() != ElectionState.CLOSED)) {
             settledAt = Long.MAX_VALUE;
@@ -152,6 +197,7 @@ final class Cluster {
             trace(member, member::toString);
         }
         properties.afterRound(member);
+        sites.afterRound(member);
         if (member.isLeader() && member.state() == ElectionState.CLOSED && scenario.clockErrorNs(member.id) != 0) {
             throw new Violation(Violation.Kind.WRONG_CLOCK_LEADS, "member " + member.id);
         }

@@ -26,6 +26,9 @@ final class Coverage {
     private long committed;
     private long longestRecovery;
 
+    long handovers;
+    long failedHandovers;
+
     void count(ElectionState state) {
         states[state.ordinal()]++;
     }
@@ -49,6 +52,8 @@ final class Coverage {
         Arrays.setAll(faults, i -> faults[i] + other.faults[i]);
         Arrays.setAll(events, i -> events[i] + other.events[i]);
         runs += other.runs;
+        handovers += other.handovers;
+        failedHandovers += other.failedHandovers;
         committed += other.committed;
         longestRecovery = Math.max(longestRecovery, other.longestRecovery);
     }

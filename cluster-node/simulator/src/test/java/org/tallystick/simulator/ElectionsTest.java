@@ -136,6 +136,31 @@ class ElectionsTest {
     }
 
     @Test
+    @Tag("slow")
+    void shouldKeepRaftsPropertiesAndEndAtThePreferredSite() {
+        try (Simulator simulator = new Simulator(member -> ALL_RULES)) {
+            Optional<Finding> finding =
+                    simulator.search(FIRST_SEED, Math.max(1, SEEDS / 4), ElectionsTest::withSites, kind -> true);
+
+            Coverage coverage = simulator.coverage;
+            System.out.println(coverage.handovers + " handovers, " + coverage.failedHandovers + " failed attempts");
+            assertTrue(finding.isEmpty(), () -> finding.get().withTrace());
+            assertTrue(SEEDS < COVERING_SEEDS || coverage.handovers > 0 && coverage.failedHandovers > 0);
+        }
+    }
+
+    private static Scenario withSites(long seed) {
+        Scenario agreed = Scenario.of(seed).with(Scenario.Sites.AGREED);
+        return switch (Math.floorMod(seed, 11)) {
+            case 0 -> agreed.with(Scenario.Sites.DISPUTED);
+            case 1 -> agreed.with(Scenario.Sites.PARTLY_NAMED);
+            case 2 -> agreed.with(Scenario.Disks.LOST);
+            case 3 -> agreed.withWrongClocks();
+            default -> agreed;
+        };
+    }
+
+    @Test
     void shouldFindTheLossThatAnUnguardedEmptyMemberCauses() {
         try (Simulator simulator = new Simulator(member -> ALL_RULES)) {
             assertTrue(LongStream.range(1, LONGEST_SEARCH)

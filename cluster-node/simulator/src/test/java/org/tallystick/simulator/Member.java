@@ -1,5 +1,6 @@
 package org.tallystick.simulator;
 
+import org.tallystick.node.consensus.SitePreference;
 import io.aeron.Aeron;
 import io.aeron.cluster.AppVersionValidator;
 import io.aeron.cluster.ConsensusModule;
@@ -57,6 +58,9 @@ final class Member implements EmptyMember.Listener {
     long pausedUntil;
     long diskHeldUntil;
 
+    /** When it last began to hold its intake for a handover. */
+    long holdTick;
+
     /** Where the service of this process is. */
     long applied;
 
@@ -77,6 +81,7 @@ final class Member implements EmptyMember.Listener {
     private RealConsensusModule module;
     private ElectionState state;
     private int waits;
+    private boolean wasLeading;
 
     Member(int id, Cluster cluster, MemberFiles files, Set<GuardRule> rules, SplittableRandom random) {
         this.id = id;
@@ -108,6 +113,15 @@ final class Member implements EmptyMember.Listener {
 
     boolean isLeader() {
         return isUp() && context.clusterNodeRoleCounter().get() == Role.LEADER.code();
+    }
+
+    /** Whether it leads, and its election is over. */
+    boolean leads() {
+        return isLeader() && state == ElectionState.CLOSED;
+    }
+
+    boolean isHolding() {
+        return isUp() && context.moduleStateCounter().get() == ConsensusModule.State.SUSPENDED.code();
     }
 
     /** Null while it is down. */
@@ -179,13 +193,15 @@ final class Member implements EmptyMember.Listener {
 
     /** Appends an entry if it leads a cluster that has no election. */
     void offerEntry() {
-        if (isRunning() && isLeader() && state == ElectionState.CLOSED) {
+        if (isRunning() && leads() && !isHolding()) {
             module.append(cluster.nextId());
         }
     }
 
     private void round() {
         waits = 0;
+        wasLeading = leads();
+        holdTick = isHolding() ? holdTick : cluster.network.now;
         try {
             module.agent().doWork();
         } catch (Exception e) {
@@ -202,6 +218,14 @@ final class Member implements EmptyMember.Listener {
             throw new Violation(Violation.Kind.MEMBER_STOPS, "member " + id + " stops: " + error, error);
         }
         cluster.trace(this, error::getMessage);
+        if (wasLeading && error.getMessage().contains("hands over")) {
+            cluster.sites.onStepDown(this);
+        }
+    }
+
+    private void onHandover(String outcome) {
+        cluster.trace(this, () -> outcome);
+        cluster.coverage.failedHandovers += outcome.contains("has failed") ? 1 : 0;
     }
 
     private void start() {
@@ -222,6 +246,7 @@ final class Member implements EmptyMember.Listener {
                             new LogTime(0, 0, nowNs(), true))
                     .attachTo(guard);
         }
+        new SitePreference(cluster.scenario.placement(id), () -> applied, this::onHandover).attachTo(guard);
         module = new RealConsensusModule(context, files.votes);
         module.agent().onStart();
         guard.install(module.agent());

@@ -1,5 +1,6 @@
 package org.tallystick.simulator;
 
+import org.tallystick.node.consensus.Placement;
 import io.aeron.cluster.ElectionState;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,7 +25,17 @@ record Scenario(
         boolean hasBusyReaders,
         List<Fault> faults,
         Disks disks,
-        boolean hasWrongClocks) {
+        boolean hasWrongClocks, Sites sites) {
+    /** Members are placed 1+1+1 or 2+2+1, and prefer the site of member 0. */
+    enum Sites {
+        NONE,
+        AGREED,
+        /** The members at that site, or the last member, prefer the second one. */
+        DISPUTED,
+        /** One member prefers no site, and so is as silent as an older build. */
+        PARTLY_NAMED
+    }
+
     /** A disk is lost only while all other members have caught up since they lost theirs. */
     enum Disks {
         KEPT,
@@ -85,8 +96,7 @@ record Scenario(
                 LOADS[random.nextInt(LOADS.length)],
                 random.nextInt(4) == 0,
                 faults,
-                Disks.KEPT,
-                false);
+                Disks.KEPT, false, Sites.NONE);
     }
 
     /** The same, with every third fault turned into a kill. */
@@ -105,11 +115,24 @@ record Scenario(
                             was.ticks(),
                             was.healsFirst()));
         }
-        return new Scenario(seed, members, load, hasBusyReaders, more, fate, hasWrongClocks);
+        return new Scenario(seed, members, load, hasBusyReaders, more, fate, hasWrongClocks, sites);
     }
 
     Scenario withWrongClocks() {
-        return new Scenario(seed, members, load, hasBusyReaders, faults, disks, true);
+        return new Scenario(seed, members, load, hasBusyReaders, faults, disks, true, sites);
+    }
+
+    Scenario with(Sites named) {
+        return new Scenario(seed, members, load, hasBusyReaders, faults, disks, hasWrongClocks, named);
+    }
+
+    Placement placement(int member) {
+        if (sites == Sites.NONE || sites == Sites.PARTLY_NAMED && member == Math.floorMod(seed, members)) {
+            return Placement.NONE;
+        }
+        int site = member / (members / 2);
+        boolean dissents = sites == Sites.DISPUTED && (seed % 2 == 0 ? site == 0 : member == members - 1);
+        return new Placement("site" + site, dissents ? "site1" : "site0");
     }
 
     long clockErrorNs(int member) {
@@ -131,7 +154,7 @@ record Scenario(
     Scenario without(int from, int to) {
         List<Fault> rest = new ArrayList<>(faults);
         rest.subList(from, to).clear();
-        return new Scenario(seed, members, load, hasBusyReaders, rest, disks, hasWrongClocks);
+        return new Scenario(seed, members, load, hasBusyReaders, rest, disks, hasWrongClocks, sites);
     }
 
     @Override

@@ -75,6 +75,11 @@ final class Simulator implements AutoCloseable {
         return Optional.empty();
     }
 
+    /** A cluster that the caller drives. */
+    Cluster start(Scenario scenario) {
+        return new Cluster(scenario, files, rulesOfMember, coverage, null);
+    }
+
     /** Answers the violation, or null. */
     Violation run(Scenario scenario, Coverage counts, List<String> trace) {
         try {

@@ -24,6 +24,10 @@ final class Violation extends Error {
         WOULD_SKIP_A_SNAPSHOT,
         /** A real node would end, or hang. */
         MEMBER_STOPS,
+        INTAKE_STAYS_HELD,
+        LEADER_FLAPS,
+        /** Leadership does not return to the preferred site. */
+        LEADER_STAYS_ELSEWHERE,
         /** After the faults, the members do not all follow one leader and commit. */
         WRONG_CLOCK_LEADS,
         NO_RECOVERY

@@ -1,7 +1,5 @@
 package org.tallystick.node.consensus;
 
-import io.aeron.ExclusivePublication;
-import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
@@ -26,7 +24,7 @@ final class ClockGuard {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** Aeron's member stands only if a majority's logs are not ahead of its own, and every log is ahead of this term. */
-    private static final long HOPELESS_TERM = Long.MIN_VALUE;
+    static final long HOPELESS_TERM = Long.MIN_VALUE;
 
     /** In heartbeat timeouts. The follower of a caretaker is silent for one. */
     private static final int SILENCE = 3;
@@ -59,7 +57,7 @@ final class ClockGuard {
         this.aeron = aeron;
         this.adoption = adoption;
         this.clocks = clocks;
-        this.messages = new ClockMessages(context.clusterMemberId(), aeron.members.length, clocks, this::offer);
+        this.messages = new ClockMessages(context.clusterMemberId(), aeron.members.length, clocks, aeron::offer);
         this.logs = new Log[aeron.members.length];
         this.statedNs = new long[logs.length];
         this.verdict = clocks.view().verdict();
@@ -76,6 +74,10 @@ final class ClockGuard {
             logs[memberId] = new Log(memberId, logTerm, position);
             statedNs[memberId] = nowNs;
         }
+    }
+
+    boolean mayLead() {
+        return verdict.mayLead();
     }
 
     /** A caretaker must count no acknowledgement. That keeps it in the state in which followers copy its log. */
@@ -165,11 +167,5 @@ final class ClockGuard {
 
     private boolean hasSuccessor() {
         return IntStream.range(0, logs.length).mapToObj(clocks::peer).anyMatch(peer -> peer != null && peer.mayLead());
-    }
-
-    private boolean offer(int memberId, DirectBuffer message) {
-        ExclusivePublication publication =
-                ClusterMember.findMember(aeron.members, memberId).publication();
-        return publication != null && publication.offer(message, 0, message.capacity()) > 0;
     }
 }

@@ -1,5 +1,6 @@
 package org.tallystick.node.consensus;
 
+import org.tallystick.node.internal.HandoverInternals;
 import static org.tallystick.node.consensus.GuardRule.COMMIT_IN_OWN_TERM;
 import static org.tallystick.node.consensus.GuardRule.LATER_TERM_ENDS_ELECTION;
 import static org.tallystick.node.consensus.GuardRule.NO_CUT_IN_OWN_TERM;
@@ -74,6 +75,11 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
 
     private ClockGuard clockGuard;
 
+    /** Both null unless the member has a preferred site. */
+    private SitePreference preference;
+
+    private Handover handover;
+
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final NewLeadershipTermDecoder newLeadershipTerm = new NewLeadershipTermDecoder();
     private final CommitPositionDecoder commitPosition = new CommitPositionDecoder();
@@ -132,6 +138,11 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
         clocks = known;
     }
 
+    /** Lets leadership return to the preferred site, before the guard is installed. */
+    void prefer(SitePreference site) {
+        preference = site;
+    }
+
     /** Guards a consensus module that its caller drives, before its first round. Throws for another Aeron. */
     public void install(Agent agent) {
         aeron = new ElectionInternals(agent, context, this);
@@ -139,6 +150,9 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
         catchUp = new CatchUp(context, aeron, new CatchUpInternals(agent), adoption, catchUpWatch);
         toldNs = new long[aeron.members.length];
         clockGuard = clocks == null ? null : new ClockGuard(context, aeron, adoption, clocks);
+        if (preference != null) {
+            handover = new Handover(context, aeron, new HandoverInternals(agent), adoption, preference);
+        }
     }
 
     /** Puts the guard before a consensus module that has a thread of its own. */
@@ -156,6 +170,14 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     public void reportMeasurement(long durationNs) {
         nowNs += durationNs;
         update();
+        if (handover != null) {
+            ElectionState before = state();
+            boolean isJoined = before == ElectionState.CLOSED && empty == null;
+            handover.onRound(isJoined, clockGuard == null || clockGuard.mayLead(), nowNs);
+            if (state() != before) {
+                update();
+            }
+        }
     }
 
     private void update() {
@@ -172,6 +194,9 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
             }
         }
         ElectionPhase phase = phase();
+        if (handover != null && phase != ElectionPhase.CLOSED) {
+            handover.onElection(state(), nowNs);
+        }
         if (lastPhase.isFollowing() && phase == ElectionPhase.BEGINNING && rules.contains(TIME_FOR_ANOTHER_CANDIDATE)) {
             avoidedTerm = adoption.leaderTerm();
             avoidedUntilNs = nowNs + context.leaderHeartbeatTimeoutNs();
@@ -211,6 +236,11 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
             case ClockMessages.QUESTION, ClockMessages.ANSWER -> {
                 if (clockGuard != null) {
                     clockGuard.onMessage(header.templateId(), buffer, offset, length);
+                }
+            }
+            case SiteMessages.STATEMENT -> {
+                if (handover != null) {
+                    handover.onMessage(buffer, offset, length);
                 }
             }
             default -> deliver();
@@ -324,6 +354,9 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
         }
         deliver();
         ClusterMember follower = ClusterMember.findMember(aeron.members, acknowledgement.followerMemberId());
+        if (handover != null && follower != null) {
+            handover.onAcknowledgement(follower.id());
+        }
         if (acknowledgement.flags() == TermAdoption.ADOPTED_FLAG && follower != null) {
             // Aeron begins the live log once a majority names its term. This follower would miss the first entry.
             follower.leadershipTermId(Aeron.NULL_VALUE);

@@ -1,5 +1,7 @@
 package org.tallystick.node.internal;
 
+import org.agrona.DirectBuffer;
+import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterMember;
@@ -78,6 +80,12 @@ public final class ElectionInternals {
         self = Lookups.get(THIS_MEMBER, agent);
         adapter = Lookups.get(CONSENSUS_ADAPTER, agent);
         Lookups.set(ASSEMBLER, adapter, new FragmentAssembler(guard));
+    }
+
+    /** Sends a whole buffer to another member, with the messages of elections. Returns whether it was taken. */
+    public boolean offer(int memberId, DirectBuffer message) {
+        ExclusivePublication publication = ClusterMember.findMember(members, memberId).publication();
+        return publication != null && publication.offer(message, 0, message.capacity()) > 0;
     }
 
     public ClusterMember leader() {
