@@ -34,6 +34,7 @@ import org.tallystick.terminal.console.CatchUpStatus;
 import org.tallystick.terminal.console.ClockStatus;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.PlainWriter;
+import org.tallystick.terminal.console.SiteStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -392,6 +393,10 @@ final class ClusterViewCommands {
             List<String> heading = new ArrayList<>(List.of("node", "pid", "state", "role"));
             figures(status).forEach(figure -> heading.add(figure.heading()));
             heading.addAll(List.of("disk", "uptime", "rules"));
+            SiteStatus sites = new SiteStatus(status);
+            if (sites.hasSites()) {
+                heading.add("site");
+            }
             rows.add(heading);
             for (NodeStatus node : status.nodes()) {
                 List<String> row = new ArrayList<>();
@@ -405,14 +410,18 @@ final class ClusterViewCommands {
                 row.add(bytes(node.diskBytes()));
                 row.add(node.uptime() == null ? NONE : uptime(node.uptime()));
                 row.add(rules(node.market()));
+                if (sites.hasSites()) {
+                    row.add(node.site().name().isEmpty() ? NONE : node.site().name());
+                }
                 rows.add(row);
             }
-            List<String> lines = new ArrayList<>(TextTable.lines(rows, List.of("state", "role")));
+            List<String> lines = new ArrayList<>(TextTable.lines(rows, List.of("state", "role", "site")));
             for (NodeStatus node : status.nodes()) {
                 if (node.warning() != null) {
                     lines.add("node " + node.id() + ": " + node.warning());
                 }
             }
+            lines.addAll(sites.lines());
             return lines;
         }
 
@@ -423,6 +432,7 @@ final class ClusterViewCommands {
         static ObjectNode tree(ClusterStatus status) {
             ObjectNode json = JsonNodeFactory.instance.objectNode();
             status.leader().ifPresent(leader -> json.put("leader", leader.id()));
+            new SiteStatus(status).put(json);
             ObjectNode nodes = json.putObject("nodes");
             for (NodeStatus node : status.nodes()) {
                 ObjectNode each = nodes.putObject(Integer.toString(node.id()));
@@ -439,6 +449,7 @@ final class ClusterViewCommands {
                 }
                 ClockStatus.put(each, node.clocks());
                 CatchUpStatus.put(each, node);
+                SiteStatus.put(each, node.site());
                 putNumber(each, "rulesVersion", node.market().rulesVersion());
                 putNumber(each, "knownRulesVersion", node.market().knownRulesVersion());
                 node.market()

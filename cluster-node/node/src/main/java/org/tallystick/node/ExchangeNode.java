@@ -1,6 +1,5 @@
 package org.tallystick.node;
 
-import org.tallystick.node.consensus.Placement;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.Cluster;
@@ -19,6 +18,7 @@ import org.agrona.concurrent.status.CountersReader;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.consensus.ClockRule;
+import org.tallystick.node.consensus.Placement;
 import org.tallystick.node.consensus.SteadyClock;
 import org.tallystick.node.counters.NodeTimes;
 import org.tallystick.node.driver.BatchInterval;

@@ -1,6 +1,5 @@
 package org.tallystick.node;
 
-import org.tallystick.node.consensus.Placement;
 import io.aeron.AeronCounters;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -21,11 +20,13 @@ import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.consensus.ClockRule;
 import org.tallystick.node.consensus.NodeDivergedException;
+import org.tallystick.node.consensus.Placement;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.driver.HostNames;
 import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.status.OwnStatus;
+import org.tallystick.node.status.SiteNote;
 import org.tallystick.node.status.StatusReader;
 import org.tallystick.node.status.StatusServer;
 import org.tallystick.node.storage.CopyNote;
@@ -259,6 +260,7 @@ public final class NodeMain {
         try {
             if (!node.startAfter(() -> {
                 note.write(node.gate());
+                SiteNote.write(config.folder(), placement);
                 return awaitConsent(node) && warmUp(node) && awaitConsent(node);
             })) {
                 log.info("shut down gracefully");

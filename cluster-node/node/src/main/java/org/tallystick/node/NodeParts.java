@@ -1,7 +1,5 @@
 package org.tallystick.node;
 
-import org.tallystick.node.consensus.SitePreference;
-import org.tallystick.node.consensus.Placement;
 import io.aeron.Aeron;
 import io.aeron.archive.Archive;
 import io.aeron.archive.client.AeronArchive;
@@ -35,7 +33,9 @@ import org.tallystick.node.consensus.BlockReporter;
 import org.tallystick.node.consensus.CatchUpWatch;
 import org.tallystick.node.consensus.LogGuard;
 import org.tallystick.node.consensus.OwnConnection;
+import org.tallystick.node.consensus.Placement;
 import org.tallystick.node.consensus.RulesStatement;
+import org.tallystick.node.consensus.SitePreference;
 import org.tallystick.node.consensus.TermGuard;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.driver.CrowdedSockets;
@@ -218,7 +218,8 @@ final class NodeParts {
 
     void launchOthers(NodeContexts contexts, NodeStorage storage, EmptyStart emptyStart) {
         launched = contexts;
-        preference = new SitePreference(placement, () -> node.clock().clocks.logTime().position(), log::info);
+        preference = new SitePreference(
+                placement, () -> node.clock().clocks.logTime().position(), log::info);
         node.times().watchThisThread();
         launchArchive(contexts, storage);
         launchOwnConnections(contexts);

@@ -1,6 +1,5 @@
 package org.tallystick.simulator;
 
-import java.util.function.BooleanSupplier;
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
 import io.aeron.cluster.ElectionState;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -122,7 +122,9 @@ final class Cluster {
 
     /** Faults would otherwise come too often for any handover. Some hit the hold, and others its election. */
     private boolean awaitsHandover() {
-        if (scenario.sites() == Scenario.Sites.NONE || target != null || faults.element().other() % 4 == 0) {
+        if (scenario.sites() == Scenario.Sites.NONE
+                || target != null
+                || faults.element().other() % 4 == 0) {
             return false;
         }
         Member leader = leader();

@@ -7,7 +7,6 @@ import static org.tallystick.simulator.Member.HEARTBEAT_TICKS;
 import static org.tallystick.simulator.SiteProperties.LONGEST_WAIT_TICKS;
 import static org.tallystick.simulator.SiteProperties.SHORTEST_WAIT_TICKS;
 
-import io.aeron.cluster.ElectionState;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -53,7 +52,9 @@ class HandoverTest {
         cluster.runFor(SHORTEST_WAIT_TICKS / 2);
         await(() -> {
             // A slow disk keeps the hold from ending within its first tick.
-            preferred().forEach(member -> member.diskHeldUntil = cluster.network.now + (cluster.network.now % 7 == 0 ? 0 : 2));
+            preferred()
+                    .forEach(member ->
+                            member.diskHeldUntil = cluster.network.now + (cluster.network.now % 7 == 0 ? 0 : 2));
             return leader.isHolding();
         });
         preferred().forEach(member -> member.kill(FOREVER));
@@ -88,6 +89,7 @@ class HandoverTest {
         await(this::isLeaderPreferred);
         cluster.runFor(LONGEST_WAIT_TICKS + SHORTEST_WAIT_TICKS);
         restartPreferredSite();
+        await(cluster::hasRecovered);
 
         assertTrue(cluster.runUntil(this::isLeaderPreferred, 2 * SHORTEST_WAIT_TICKS));
     }
@@ -131,7 +133,7 @@ class HandoverTest {
             extraTicks += failOver(seed, Sites.AGREED);
             favoured += isLeaderPreferred() ? 1 : 0;
         }
-        System.out.println("DEBUG " + favoured + " " + extraTicks);
+
         assertTrue(favoured > seeds * 2 / 3, favoured + " of " + seeds);
         assertTrue(extraTicks <= 0, extraTicks + " ticks");
     }

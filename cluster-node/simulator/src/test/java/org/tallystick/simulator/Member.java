@@ -1,6 +1,5 @@
 package org.tallystick.simulator;
 
-import org.tallystick.node.consensus.SitePreference;
 import io.aeron.Aeron;
 import io.aeron.cluster.AppVersionValidator;
 import io.aeron.cluster.ConsensusModule;
@@ -25,6 +24,7 @@ import org.tallystick.node.consensus.EmptyMember;
 import org.tallystick.node.consensus.GuardRule;
 import org.tallystick.node.consensus.MemberClocks;
 import org.tallystick.node.consensus.PartialGuard;
+import org.tallystick.node.consensus.SitePreference;
 import org.tallystick.node.consensus.SteadyClock;
 import org.tallystick.node.consensus.TermGuard;
 import org.tallystick.node.storage.LogTime;
@@ -58,8 +58,8 @@ final class Member implements EmptyMember.Listener {
     long pausedUntil;
     long diskHeldUntil;
 
-    /** When it last began to hold its intake for a handover. */
-    long holdTick;
+    /** For how many of its own ticks it has held its intake for a handover. */
+    int heldTicks;
 
     /** Where the service of this process is. */
     long applied;
@@ -180,6 +180,9 @@ final class Member implements EmptyMember.Listener {
         if (!isUp() && downUntil <= cluster.network.now) {
             start();
         }
+        if (isRunning()) {
+            heldTicks = isHolding() ? heldTicks + 1 : 0;
+        }
         int rounds = 1 + random.nextInt(4);
         for (int round = 0; round < MOST_ROUNDS && isRunning(); round++) {
             if (round >= rounds && !cluster.network.hasMessage(id)) {
@@ -201,7 +204,6 @@ final class Member implements EmptyMember.Listener {
     private void round() {
         waits = 0;
         wasLeading = leads();
-        holdTick = isHolding() ? holdTick : cluster.network.now;
         try {
             module.agent().doWork();
         } catch (Exception e) {

@@ -1,6 +1,5 @@
 package org.tallystick.simulator;
 
-import org.tallystick.node.consensus.Placement;
 import io.aeron.cluster.ElectionState;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.node.consensus.Placement;
 
 /**
  * All that a seed decides before a run. Each seed uses only a few states and kinds of fault, so that it repeats them often enough
@@ -25,7 +25,8 @@ record Scenario(
         boolean hasBusyReaders,
         List<Fault> faults,
         Disks disks,
-        boolean hasWrongClocks, Sites sites) {
+        boolean hasWrongClocks,
+        Sites sites) {
     /** Members are placed 1+1+1 or 2+2+1, and prefer the site of member 0. */
     enum Sites {
         NONE,
@@ -96,7 +97,9 @@ record Scenario(
                 LOADS[random.nextInt(LOADS.length)],
                 random.nextInt(4) == 0,
                 faults,
-                Disks.KEPT, false, Sites.NONE);
+                Disks.KEPT,
+                false,
+                Sites.NONE);
     }
 
     /** The same, with every third fault turned into a kill. */

@@ -19,7 +19,7 @@ final class SiteProperties {
     }
 
     void afterRound(Member member) {
-        if (member.isHolding() && cluster.network.now - member.holdTick > LONGEST_HOLD_TICKS) {
+        if (member.isHolding() && member.heldTicks > LONGEST_HOLD_TICKS) {
             throw new Violation(Kind.INTAKE_STAYS_HELD, "member " + member.id);
         }
     }
@@ -42,7 +42,8 @@ final class SiteProperties {
         // Messages that the faults have delayed may still cause an election.
         cluster.runFor(SHORTEST_WAIT_TICKS);
         if (!cluster.runUntil(
-                () -> cluster.hasRecovered() && (!isPossible || isPreferred(cluster.leader())), 2 * LONGEST_WAIT_TICKS)) {
+                () -> cluster.hasRecovered() && (!isPossible || isPreferred(cluster.leader())),
+                2 * LONGEST_WAIT_TICKS)) {
             throw new Violation(Kind.LEADER_STAYS_ELSEWHERE, "handovers at " + handovers);
         }
         Member leader = cluster.leader();

@@ -152,7 +152,8 @@ final class Handover {
     }
 
     private void review() {
-        boolean isKnown = leaderId != SiteMember.NOBODY && self.isLinkedWith(members[leaderId]) && members[leaderId].agrees;
+        boolean isKnown =
+                leaderId != SiteMember.NOBODY && self.isLinkedWith(members[leaderId]) && members[leaderId].agrees;
         boolean isAtSite = isKnown && members[leaderId].is(SiteMember.AT_PREFERRED_SITE);
         boolean isMisplaced = leaderId == self.id && !isAtSite;
         if (isAtSite && nowNs - joinedNs > HandoverBackoff.LASTING * timeoutNs) {

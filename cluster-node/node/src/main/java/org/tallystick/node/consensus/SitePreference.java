@@ -3,8 +3,8 @@ package org.tallystick.node.consensus;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.tallystick.node.counters.NodeCounters;
 import org.tallystick.node.counters.NodeCounter;
+import org.tallystick.node.counters.NodeCounters;
 
 /** Connects the {@link Handover}, which runs on the consensus module's thread, with the rest of a node. */
 public final class SitePreference {

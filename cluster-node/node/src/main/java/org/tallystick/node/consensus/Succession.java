@@ -121,7 +121,8 @@ final class Succession {
     private boolean isUnsurpassed(ClusterMember candidate) {
         for (ClusterMember other : aeron.members) {
             if (hasCanvassed(other)
-                    && (ClusterMember.compareLog(other, candidate) > 0 || isStarting(candidate) && !isStarting(other))) {
+                    && (ClusterMember.compareLog(other, candidate) > 0
+                            || isStarting(candidate) && !isStarting(other))) {
                 return false;
             }
         }

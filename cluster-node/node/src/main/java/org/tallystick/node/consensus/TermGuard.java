@@ -1,6 +1,5 @@
 package org.tallystick.node.consensus;
 
-import org.tallystick.node.internal.HandoverInternals;
 import static org.tallystick.node.consensus.GuardRule.COMMIT_IN_OWN_TERM;
 import static org.tallystick.node.consensus.GuardRule.LATER_TERM_ENDS_ELECTION;
 import static org.tallystick.node.consensus.GuardRule.NO_CUT_IN_OWN_TERM;
@@ -41,6 +40,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.node.internal.AgentThreads;
 import org.tallystick.node.internal.CatchUpInternals;
 import org.tallystick.node.internal.ElectionInternals;
+import org.tallystick.node.internal.HandoverInternals;
 
 /**
  * Holds the members of a cluster to the {@linkplain GuardRule rules} of Raft that Aeron Cluster 1.51.0 breaks. It stands between

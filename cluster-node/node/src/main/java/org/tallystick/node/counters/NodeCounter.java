@@ -141,9 +141,11 @@ public enum NodeCounter {
     CLOCK_PLAUSIBLE(39, "clock_plausible", "1 while the node's clock lets it lead, and agrees with its system clock."),
     LEADER(27, "leader", "Member that leads."),
     HANDOVERS(210, "handovers_total", "Times that this node handed leadership over to the preferred site."),
-    HANDOVERS_FAILED(211, "handovers_failed_total", "Handovers that this node began, and whose successor did not lead."),
+    HANDOVERS_FAILED(
+            211, "handovers_failed_total", "Handovers that this node began, and whose successor did not lead."),
     LEADER_AT_PREFERRED_SITE(212, "leader_at_preferred_site", "1 while the leader is at the preferred site, else 0."),
-    HANDOVER_WAIT(213, "handover_wait_seconds", "Time until this leader hands over, if its successor stays healthy.", 9),
+    HANDOVER_WAIT(
+            213, "handover_wait_seconds", "Time until this leader hands over, if its successor stays healthy.", 9),
     /** Why this leader does not hand over: the ordinal of a {@code HandoverObstacle}. */
     HANDOVER_OBSTACLE(214),
     RULES_VERSION(40, "rules_version", "Version of the rules in force, 0 before the genesis."),

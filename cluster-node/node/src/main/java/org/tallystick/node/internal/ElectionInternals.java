@@ -1,6 +1,5 @@
 package org.tallystick.node.internal;
 
-import org.agrona.DirectBuffer;
 import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
 import io.aeron.archive.client.AeronArchive;
@@ -11,6 +10,7 @@ import io.aeron.cluster.client.ClusterEvent;
 import io.aeron.logbuffer.FragmentHandler;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
 
 /**
@@ -84,7 +84,8 @@ public final class ElectionInternals {
 
     /** Sends a whole buffer to another member, with the messages of elections. Returns whether it was taken. */
     public boolean offer(int memberId, DirectBuffer message) {
-        ExclusivePublication publication = ClusterMember.findMember(members, memberId).publication();
+        ExclusivePublication publication =
+                ClusterMember.findMember(members, memberId).publication();
         return publication != null && publication.offer(message, 0, message.capacity()) > 0;
     }
 

@@ -14,7 +14,8 @@ public final class HandoverInternals {
     private static final Lookups LOOKUPS = new Lookups();
     private static final Method SET_STATE = LOOKUPS.method(MODULE, "state", ConsensusModule.State.class, String.class);
     private static final Field LOG_PUBLISHER = LOOKUPS.field(MODULE, "logPublisher", Object.class);
-    private static final Field LOG = LOOKUPS.field("io.aeron.cluster.LogPublisher", "publication", ExclusivePublication.class);
+    private static final Field LOG =
+            LOOKUPS.field("io.aeron.cluster.LogPublisher", "publication", ExclusivePublication.class);
     private static final Field LEADER_HEARD = LOOKUPS.field(MODULE, "timeOfLastLeaderUpdateNs", long.class);
     private static final Field CURRENT_ELECTION = LOOKUPS.field(MODULE, "election", Object.class);
     private static final Field NOMINATION = LOOKUPS.field(ELECTION, "nominationDeadlineNs", long.class);
@@ -36,7 +37,8 @@ public final class HandoverInternals {
 
     /** The end of what the leader has appended, recorded or not. */
     public long appended() {
-        return Lookups.<ExclusivePublication>get(LOG, Lookups.get(LOG_PUBLISHER, agent)).position();
+        return Lookups.<ExclusivePublication>get(LOG, Lookups.get(LOG_PUBLISHER, agent))
+                .position();
     }
 
     /** Lets a canvass end with a majority. Aeron otherwise waits for all members, or for the heartbeat timeout. */

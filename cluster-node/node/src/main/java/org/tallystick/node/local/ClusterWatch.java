@@ -150,15 +150,18 @@ record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
                                 || clock.filter(ClockNotes.Warning::needsConsent)
                                         .isPresent());
         return reader.status(
-                handle.map(ProcessHandle::pid).orElse(NodeStatus.NONE),
-                state,
-                diskBytes,
-                process.uptime(),
-                state == NodeStatus.State.WAITING && isEmpty ? "started empty; its log says what it waits for" : null,
-                StatusReader.warmingUp(aeronFolder),
-                ScrubNote.read(nodes.get(id).folder()).warning(),
-                diskShortage,
-                clock.map(ClockNotes.Warning::text).orElse(null));
+                        handle.map(ProcessHandle::pid).orElse(NodeStatus.NONE),
+                        state,
+                        diskBytes,
+                        process.uptime(),
+                        state == NodeStatus.State.WAITING && isEmpty
+                                ? "started empty; its log says what it waits for"
+                                : null,
+                        StatusReader.warmingUp(aeronFolder),
+                        ScrubNote.read(nodes.get(id).folder()).warning(),
+                        diskShortage,
+                        clock.map(ClockNotes.Warning::text).orElse(null))
+                .at(reader.site(nodes.get(id).folder()));
     }
 
     private Optional<ClockNotes.Warning> clockWarning(int id, long pid) {

@@ -26,6 +26,7 @@ import org.tallystick.node.storage.ScrubNote;
  * @param warning         what an operator should know though the node runs, in one line; null for nothing
  * @param clocks          its clock and its engine time
  * @param catchUp         its progress while it catches up with the leader; otherwise null
+ * @param site            where it is, and where it wants the leader
  */
 public record NodeStatus(
         int id,
@@ -43,12 +44,13 @@ public record NodeStatus(
         Duration uptime,
         String warning,
         Clocks clocks,
-        CatchUpProgress catchUp) {
+        CatchUpProgress catchUp,
+        Site site) {
 
     /** Where there is no number. */
     public static final long NONE = -1;
 
-    /** Of a node that is not catching up. */
+    /** Of a node that is not catching up, and names no site. */
     public NodeStatus(
             int id,
             long pid,
@@ -81,7 +83,8 @@ public record NodeStatus(
                 uptime,
                 warning,
                 clocks,
-                null);
+                null,
+                Site.NONE);
     }
 
     /** Of a node that does not tell its clocks. */
@@ -196,6 +199,18 @@ public record NodeStatus(
         public static final Clocks NONE = new Clocks(null, null, null);
     }
 
+    /**
+     * The sites of a node's last start. Each text is empty where it reports none.
+     *
+     * @param name      its own site
+     * @param preferred where it wants the leader
+     * @param handover  of a leader elsewhere: why it has not handed over
+     */
+    public record Site(String name, String preferred, String handover) {
+        /** Of a node that names no site. */
+        public static final Site NONE = new Site("", "", "");
+    }
+
     /** Whether a node runs, and takes part. */
     public enum State {
         /** It does not run, as it was told. */
@@ -228,6 +243,28 @@ public record NodeStatus(
         CANDIDATE,
         /** It leads. */
         LEADER
+    }
+
+    /** The same status with a site. */
+    public NodeStatus at(Site named) {
+        return new NodeStatus(
+                id,
+                pid,
+                state,
+                role,
+                term,
+                commitPosition,
+                logPosition,
+                eventPosition,
+                connections,
+                snapshots,
+                market,
+                diskBytes,
+                uptime,
+                warning,
+                clocks,
+                catchUp,
+                named);
     }
 
     /** Whether its process lives. */

@@ -79,6 +79,11 @@ final class MemberAnswer {
         if (node.catchUp() != null) {
             put(BEHIND, node.catchUp().behindBytes()).put(GAIN, node.catchUp().gainBytesPerSecond());
         }
+        if (!node.site().equals(NodeStatus.Site.NONE)) {
+            put("site", node.site().name());
+            put("preferredSite", node.site().preferred());
+            put("handover", node.site().handover());
+        }
         return put("pid", node.pid())
                 .put("role", node.role())
                 .put("term", node.term())
@@ -130,7 +135,11 @@ final class MemberAnswer {
                         told("clockOffsetMs", Duration::ofMillis),
                         told("engineTimeMs", Instant::ofEpochMilli),
                         told("engineAheadMs", Duration::ofMillis)),
-                told(BEHIND, behind -> new CatchUpProgress(behind, number(GAIN))));
+                told(BEHIND, behind -> new CatchUpProgress(behind, number(GAIN))),
+                new NodeStatus.Site(
+                        values.getOrDefault("site", ""),
+                        values.getOrDefault("preferredSite", ""),
+                        values.getOrDefault("handover", "")));
     }
 
     private <T> T told(String name, LongFunction<T> type) {

@@ -115,7 +115,7 @@ public final class OwnStatus {
         if (status.snapshots() > 0) {
             answer.put(MemberAnswer.SNAPSHOT_POSITION, StatusReader.snapshotPosition(config.folder()));
         }
-        return answer.add(status);
+        return answer.add(status.at(reader.site(config.folder())));
     }
 
     private long diskBytes() {

@@ -21,6 +21,8 @@ import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.node.capacity.ClientCapacity;
+import org.tallystick.node.consensus.HandoverObstacle;
+import org.tallystick.node.consensus.Placement;
 import org.tallystick.node.counters.CatchUpProgress;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.CountersFile;
@@ -118,7 +120,24 @@ public record StatusReader(int id, CounterValues counters) {
                         known(NodeCounter.CLOCK_OFFSET, micros -> Duration.of(micros, ChronoUnit.MICROS)),
                         known(NodeCounter.ENGINE_TIME, Instant::ofEpochMilli),
                         known(NodeCounter.ENGINE_TIME_AHEAD, Duration::ofMillis)),
-                catchUp(state));
+                catchUp(state),
+                NodeStatus.Site.NONE);
+    }
+
+    /** From the note in a node's folder, and a leader's counters. */
+    public NodeStatus.Site site(Path folder) {
+        Placement placement = SiteNote.read(folder);
+        return new NodeStatus.Site(placement.site(), placement.preferredSite(), handover());
+    }
+
+    private String handover() {
+        long obstacle = counters.get(NodeCounter.HANDOVER_OBSTACLE);
+        if (obstacle < 0 || obstacle >= HandoverObstacle.values().length) {
+            return "";
+        }
+        Duration wait = known(NodeCounter.HANDOVER_WAIT, Duration::ofNanos);
+        return HandoverObstacle.values()[(int) obstacle].text
+                + (wait == null ? "" : "; handover in " + (wait.toSeconds() + 1) + " s");
     }
 
     private <T> T known(NodeCounter counter, LongFunction<T> type) {
