@@ -104,6 +104,15 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations: {summary: "The node or its disk is too slow."}
+      - alert: TallystickCatchUpNotGaining
+        expr: tallystick_catch_up_behind_bytes > 0 and avg_over_time(tallystick_catch_up_gain_bytes_per_second[1m]) <= 0
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "The member is not gaining on its leader. Check its disk, cores and network."}
+      - alert: TallystickIntakeLimited
+        expr: max_over_time(tallystick_catch_up_intake_limit_bytes_per_second[5m]) > 0
+        labels: {severity: warning}
+        annotations: {summary: "The leader has delayed busy participants, so that a member can catch up."}
       - alert: TallystickNodeStalled
         expr: increase(tallystick_stalls_total[5m]) > 0
         labels: {severity: warning}

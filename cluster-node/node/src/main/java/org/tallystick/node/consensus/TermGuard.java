@@ -64,6 +64,7 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     private ElectionInternals aeron;
     private TermAdoption adoption;
     private CatchUp catchUp;
+    private CommitBacklog commits;
     private CatchUpWatch catchUpWatch;
     private long[] toldNs;
 
@@ -147,7 +148,9 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     public void install(Agent agent) {
         aeron = new ElectionInternals(agent, context, this);
         adoption = new TermAdoption(context, aeron, correctTerms, rules);
-        catchUp = new CatchUp(context, aeron, new CatchUpInternals(agent), adoption, catchUpWatch);
+        CatchUpInternals replays = new CatchUpInternals(agent);
+        commits = new CommitBacklog(replays.messages(), this);
+        catchUp = new CatchUp(context, aeron, replays, adoption, catchUpWatch);
         toldNs = new long[aeron.members.length];
         clockGuard = clocks == null ? null : new ClockGuard(context, aeron, adoption, clocks);
         if (preference != null) {
@@ -170,6 +173,9 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
     public void reportMeasurement(long durationNs) {
         nowNs += durationNs;
         update();
+        if (lastPhase.isFollowing()) {
+            commits.drain(adoption.leaderTerm());
+        }
         if (handover != null) {
             ElectionState before = state();
             boolean isJoined = before == ElectionState.CLOSED && empty == null;

@@ -1,6 +1,7 @@
 package org.tallystick.node.internal;
 
 import io.aeron.Image;
+import io.aeron.Subscription;
 import io.aeron.cluster.ClusterMember;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -14,6 +15,9 @@ public final class CatchUpInternals {
 
     private static final Lookups LOOKUPS = new Lookups();
     private static final Field CURRENT_ELECTION = LOOKUPS.field(MODULE, "election", Object.class);
+    private static final Field CONSENSUS_ADAPTER = LOOKUPS.field(MODULE, "consensusAdapter", Object.class);
+    private static final Field MESSAGES =
+            LOOKUPS.field("io.aeron.cluster.ConsensusAdapter", "subscription", Subscription.class);
     private static final Field LOG_ADAPTER = LOOKUPS.field(MODULE, "logAdapter", Object.class);
     private static final Field IMAGE = LOOKUPS.field("io.aeron.cluster.LogAdapter", "image", Image.class);
     private static final Field LIVE = LOOKUPS.field(MODULE, "liveLogDestination", String.class);
@@ -30,6 +34,11 @@ public final class CatchUpInternals {
     public CatchUpInternals(Agent module) {
         LOOKUPS.require();
         this.module = module;
+    }
+
+    /** The messages of the other members. */
+    public Subscription messages() {
+        return Lookups.get(MESSAGES, Lookups.get(CONSENSUS_ADAPTER, module));
     }
 
     /** The image into which the media driver merges the replay and the live log. */
