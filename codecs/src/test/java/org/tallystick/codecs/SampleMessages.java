@@ -35,6 +35,7 @@ import org.tallystick.codecs.entry.NewOrderBracketEncoder;
 import org.tallystick.codecs.entry.NewOrderExtendedEncoder;
 import org.tallystick.codecs.entry.NewOrderPairEncoder;
 import org.tallystick.codecs.entry.NewOrderSingleEncoder;
+import org.tallystick.codecs.entry.OpenRequestEncoder;
 import org.tallystick.codecs.entry.OrderCancelReplaceRequestEncoder;
 import org.tallystick.codecs.entry.OrderCancelRequestEncoder;
 import org.tallystick.codecs.entry.OrderChangeRequestEncoder;
@@ -44,6 +45,7 @@ import org.tallystick.codecs.entry.OrderReduceRequestEncoder;
 import org.tallystick.codecs.entry.OrderStatusRequestEncoder;
 import org.tallystick.codecs.entry.ParticipantDefinitionEncoder;
 import org.tallystick.codecs.entry.ReferencePriceRequestEncoder;
+import org.tallystick.codecs.entry.RetirementEncoder;
 import org.tallystick.codecs.entry.RetransmitRequestEncoder;
 import org.tallystick.codecs.entry.RulesUpgradeEncoder;
 import org.tallystick.codecs.entry.SelfTradeDefaultRequestEncoder;
@@ -312,6 +314,17 @@ final class SampleMessages {
                                 .hash(TOKEN)
                                 .memberId(0)
                                 .memberCount(3)),
+                sample(
+                        "OpenRequest",
+                        new OpenRequestEncoder(),
+                        (m, b) -> m.wrapAndApplyHeader(b, 0, HEADER).keepOrders((short) 1)),
+                sample(
+                        "Retirement",
+                        new RetirementEncoder(),
+                        (m, b) -> m.wrapAndApplyHeader(b, 0, HEADER)
+                                .clusterId(77)
+                                .takeoverId(9)
+                                .restoredSeq(5)),
                 sample(
                         "RulesUpgrade",
                         new RulesUpgradeEncoder(),

@@ -51,6 +51,13 @@ final class DataCommands extends CommandRowWriter {
             case NEW_TERM ->
                 head.skip(3).number(entry.termId()).number(entry.leaderId()).skip(5);
             case ACTION -> head.skip(5).word(entry.action()).skip(4);
+            case RESTORE -> {
+                if (entry.takeoverText() == null) {
+                    head.skip(10);
+                } else {
+                    head.skip(5).word(entry.takeoverText()).skip(4);
+                }
+            }
             default -> head.skip(10);
         }
         outcome(out);

@@ -31,7 +31,9 @@ final class TextCommands extends CommandRowWriter {
             }
             case CONNECTION_CLOSED ->
                 out.put("connection:").number(entry.connectionId()).put(" CLOSED");
-            case TIMER, RESTORE -> out.put(entry.kind().name());
+            case TIMER -> out.put(entry.kind().name());
+            case RESTORE ->
+                out.put(entry.kind().name()).put(entry.takeoverText() == null ? "" : " " + entry.takeoverText());
             case NEW_TERM ->
                 out.put("TERM #").number(entry.termId()).put(" leader=").number(entry.leaderId());
             default -> out.put("ACTION ").csv(entry.action());

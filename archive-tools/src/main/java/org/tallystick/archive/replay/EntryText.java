@@ -37,7 +37,9 @@ public final class EntryText {
             case CONNECTION_CLOSED -> "connection " + entry.connectionId() + " was closed";
             case MESSAGE -> message(entry, names);
             case TIMER -> "the timer fired";
-            case RESTORE -> "the log was restored from a backup";
+            case RESTORE ->
+                "the log was restored from a backup"
+                        + (entry.takeoverText() == null ? "" : ": " + entry.takeoverText());
             case NEW_TERM -> "member " + entry.leaderId() + " became the leader, of term " + entry.termId();
             case ACTION -> "the cluster was asked to " + entry.action();
         };

@@ -84,6 +84,14 @@ public final class LogEntry {
         takeoverId = takeover;
     }
 
+    /** Of a restore: {@code TAKEOVER} and its id, {@code DRILL}, or null for a plain one. */
+    public String takeoverText() {
+        if (takeoverId == Generations.PLAIN_RESTORE) {
+            return null;
+        }
+        return takeoverId == Generations.DRILL ? "DRILL" : "TAKEOVER " + takeoverId;
+    }
+
     /** Of a restore; {@link Generations#PLAIN_RESTORE} unless it was a takeover. */
     public long takeoverId() {
         return takeoverId;

@@ -58,6 +58,7 @@ final class Books {
 
     final Int2ObjectHashMap<AssetBooks> assets = new Int2ObjectHashMap<>();
 
+    private final SiteRules site = new SiteRules();
     private final Solvency solvency = new Solvency(names);
     private final TicksAndLots sizes = new TicksAndLots(names);
     private final CustomerRules customers = new CustomerRules(names);
@@ -100,6 +101,7 @@ final class Books {
                                     .phase()
                             == TradingPhase.CONTINUOUS;
                 });
+        books.site.state = engine.venue().exchange().blocks().site();
         SavedSolvency saved = new SavedSolvency(books.solvency);
         engine.writeSnapshot((buffer, offset, length) -> {
             int templateId = books.header.wrap(buffer, offset).templateId();
@@ -125,6 +127,7 @@ final class Books {
 
     /** All that an order or a trade needs where the exchange has no assets. */
     void checkTerms(EventFrame event) {
+        site.onEvent(event.templateId(), event.buffer(), event.offset());
         sizes.onEvent(event.templateId(), event.buffer(), event.offset());
         if (event.templateId() == OrderAcceptedDecoder.TEMPLATE_ID) {
             customers.onNewOrder(

@@ -14,6 +14,7 @@ import org.tallystick.archive.source.Text;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MoneyHoldChangedDecoder;
 import org.tallystick.codecs.events.RunSettledDecoder;
+import org.tallystick.codecs.events.SiteStateChangedDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.internal.MessageVersions;
 import org.tallystick.codecs.schema.Names;
@@ -149,6 +150,7 @@ final class BooksCheck {
 
     private static boolean isNeededWithoutAssets(EventFrame event) {
         return event.templateId() == MoneyHoldChangedDecoder.TEMPLATE_ID
+                || event.templateId() == SiteStateChangedDecoder.TEMPLATE_ID
                 || Names.isDefinition(event.templateId())
                 || Names.isChange(event.templateId())
                 || Solvency.isAlwaysNeeded(event.templateId())

@@ -33,6 +33,11 @@ final class Imbalance extends RuntimeException {
         return new Imbalance(Problem.TERMS_VIOLATED, found, expected, null);
     }
 
+    /** The site was closed or retired. */
+    static Imbalance ofSite(String found, String expected) {
+        return new Imbalance(Problem.SITE_NOT_OPEN, found, expected, null);
+    }
+
     /** Throws one unless an event states the figure that the rules give. */
     static <T> void expect(String what, T stated, T due, Function<T, String> text) {
         if (!stated.equals(due)) {

@@ -41,6 +41,7 @@ import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.ScenarioClient;
 import org.tallystick.archive.scenario.SolventDay;
+import org.tallystick.archive.scenario.TakeoverDay;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
@@ -104,6 +105,7 @@ final class EveryEventTest {
         admin.registerToken("c".repeat(64), "ALICE", Set.of(KeyRole.TRADE), "a bot", 1);
         admin.revokeToken("c".repeat(64), "ALICE");
         admin.logOut(7, 9);
+        TakeoverDay.retire(day, 1);
         read((seq, topic, templateId, buffer, offset, length) -> EVENTS.add(SCHEMA.nameOf(templateId)));
         node = NodeFolder.open(day.writeTo(folder.resolve("node")));
     }

@@ -34,6 +34,7 @@ import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.ProtectedDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.SolventDay;
+import org.tallystick.archive.scenario.TakeoverDay;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.codecs.schema.Reasons;
 import org.tallystick.codecs.schema.WireMessage;
@@ -84,6 +85,10 @@ class ExplainGoldenTest {
                 "clock reset",
                 differing(new SolventDay(ClockMode.LOG).withClockReset().node, "")
                         .replaceFirst("(?s)^.*?\\n(?=CLOCK_RESET)", ""));
+        TEXTS.put(
+                "takeover",
+                differing(TakeoverDay.play(new Scenario(ClockMode.LOG), 1), "SITE .*")
+                        .replaceFirst("(?s)^.*?\\n(?=RESTORED)", ""));
         TEXTS.put("fair clearing", differing(new FairDay(ClockMode.LOG).node, "DEBT cat REPAID.*"));
         TEXTS.put("venue changes", differing(new ChangingDay(ClockMode.LOG).node, "DELISTED.*|.*HAS_FUNDS.*"));
         Scenario day = new OrderTypesDay(ClockMode.LOG).node;

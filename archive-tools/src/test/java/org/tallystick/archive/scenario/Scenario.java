@@ -37,6 +37,7 @@ import org.tallystick.codecs.snapshot.EventStreamStateEncoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
+import org.tallystick.engine.session.Generations;
 import org.tallystick.node.storage.ArchiveCatalog;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.LogEntries;
@@ -232,11 +233,20 @@ public final class Scenario implements NodeSource {
 
     /** The log continues as that of a restored shard. All sessions must attach again. */
     public Scenario restoreAsShard() {
+        return restore(true, Generations.PLAIN_RESTORE);
+    }
+
+    /** The log continues as that of a site that has taken over. */
+    public Scenario takeOver(long takeoverId) {
+        return restore(false, takeoverId);
+    }
+
+    private Scenario restore(boolean isShard, long takeoverId) {
         long at = append(() -> {
-            entry.putBytes(0, RestoreMarker.encode(0, timeNs, true), 0, RestoreMarker.LENGTH);
+            entry.putBytes(0, RestoreMarker.encode(0, timeNs, isShard, takeoverId), 0, RestoreMarker.LENGTH);
             return RestoreMarker.LENGTH;
         });
-        engine.onRestore(timeNs, at, true);
+        engine.onRestore(timeNs, at, isShard, takeoverId);
         return newTerm(0);
     }
 

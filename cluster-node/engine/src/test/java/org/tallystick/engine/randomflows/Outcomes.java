@@ -145,7 +145,8 @@ final class Outcomes {
         }
         EnumSet.complementOf(EnumSet.of(RestateReason.NULL_VAL)).forEach(reason -> expected.add("restated: " + reason));
         for (CancelReason reason : CancelReason.values()) {
-            if (reason != CancelReason.NULL_VAL) {
+            // The reference is one site. The simulator of the venue has the random takeovers.
+            if (reason != CancelReason.NULL_VAL && reason != CancelReason.TAKEOVER) {
                 expected.add("cancelled: " + reason);
             }
         }
