@@ -90,7 +90,7 @@ public final class BackupJob {
     /** Runs until it is stopped, or every node has a record that can never continue the backup. */
     public void follow(Duration interval) throws InterruptedException {
         long pauseNs = 0;
-        while (!stopped.await(pauseNs, TimeUnit.NANOSECONDS)) {
+        while (!stopsWithin(pauseNs)) {
             long beganNs = System.nanoTime();
             Round round;
             try {
@@ -114,6 +114,16 @@ public final class BackupJob {
                 pauseNs = Math.min(pauseNs, RETRY_NS);
             }
         }
+    }
+
+    /** Wakes every second, so that a watchdog can tell a long interval from a hang. */
+    private boolean stopsWithin(long pauseNs) throws InterruptedException {
+        long secondNs = TimeUnit.SECONDS.toNanos(1);
+        long leftNs = pauseNs;
+        while (leftNs > 0 && !stopped.await(Math.min(leftNs, secondNs), TimeUnit.NANOSECONDS)) {
+            leftNs -= secondNs;
+        }
+        return stopped.getCount() == 0;
     }
 
     private Round round(boolean skipsIdle) throws IOException {

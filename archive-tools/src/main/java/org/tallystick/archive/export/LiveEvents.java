@@ -21,6 +21,7 @@ import org.tallystick.client.internal.EventRecord;
 import org.tallystick.client.internal.NodeEvents;
 import org.tallystick.client.internal.WholeRecord;
 import org.tallystick.codecs.internal.BackgroundIdle;
+import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Threading;
@@ -88,19 +89,22 @@ final class LiveEvents implements EventStreamListener {
 
     private void follow(EventRecord.Cursor reader, ExportFeed feed, BooleanSupplier isStopped, Runnable onCaughtUp) {
         long flushedNs = System.nanoTime();
-        while (!feed.isOver() && !isStopped.getAsBoolean()) {
-            int work = reader.poll();
-            long nowNs = System.nanoTime();
-            if (nowNs - flushedNs >= FLUSH_INTERVAL_NS) {
-                flushedNs = nowNs;
-                if (work == 0 && reader.isCaughtUp() && !feed.isRebuilding()) {
-                    onCaughtUp.run();
+        try (Pulse pulse = Pulse.open()) {
+            while (!feed.isOver() && !isStopped.getAsBoolean()) {
+                pulse.beat(reader.isCaughtUp());
+                int work = reader.poll();
+                long nowNs = System.nanoTime();
+                if (nowNs - flushedNs >= FLUSH_INTERVAL_NS) {
+                    flushedNs = nowNs;
+                    if (work == 0 && reader.isCaughtUp() && !feed.isRebuilding()) {
+                        onCaughtUp.run();
+                    }
+                    feed.flush();
+                    String stage = feed.isRebuilding() ? "rebuilding the books from " : "following ";
+                    progress.onProgress(stage + node, "events", reader.nextSeq() - 1, 0);
                 }
-                feed.flush();
-                String stage = feed.isRebuilding() ? "rebuilding the books from " : "following ";
-                progress.onProgress(stage + node, "events", reader.nextSeq() - 1, 0);
+                idle.idle(work);
             }
-            idle.idle(work);
         }
     }
 

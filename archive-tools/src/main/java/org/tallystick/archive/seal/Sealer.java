@@ -21,6 +21,7 @@ import org.tallystick.client.FrameReader;
 import org.tallystick.codecs.events.BlockEndedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.GenesisAppliedDecoder;
+import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.codecs.schema.Names;
 
 /**
@@ -183,13 +184,15 @@ public final class Sealer {
     /** Returns false if the sources must be read again, from a fork. */
     private boolean sealUntilFork(List<SealSource> sources, boolean isFollowing) {
         IdleStrategy idle = new BackoffIdleStrategy(0, 0, SHORTEST_PAUSE_NS, LONGEST_PAUSE_NS);
-        try (Majority majority = new Majority(sources, progress)) {
+        try (Majority majority = new Majority(sources, progress);
+                Pulse pulse = Pulse.open()) {
             long heardNs = System.nanoTime();
             long searchNs = heardNs;
             long busyNs = heardNs;
             boolean isWaitTold = false;
             RuntimeException failure = null;
             while (!isStopped && failure == null) {
+                pulse.beat(majority.isCaughtUp());
                 long nowNs = System.nanoTime();
                 int work = majority.poll(place(), logTimeNs, nowNs);
                 if (addAgreed(majority)) {
@@ -201,6 +204,7 @@ public final class Sealer {
                 show(majority, nowNs, heardNs);
                 failure = failureOf(majority, isFollowing);
                 if (failure == null && nowNs - searchNs >= 0 && majority.isShort()) {
+                    pulse.beat(false);
                     if (rewindToFork(sources)) {
                         return false;
                     }

@@ -20,6 +20,7 @@ import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.codecs.HighWaterMark;
+import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.Member;
 import org.tallystick.node.local.LocalCluster;
@@ -28,6 +29,7 @@ import org.tallystick.node.storage.HighWaterMarkFile;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Interval;
+import org.tallystick.terminal.console.LocalPath;
 import org.tallystick.terminal.console.MetricsPages;
 import org.tallystick.terminal.console.NamedMembers;
 import org.tallystick.terminal.console.Progress;
@@ -60,6 +62,7 @@ final class BackupCreateCommand extends TallyCommand {
 
     @Option(
             names = "--to",
+            converter = LocalPath.Target.class,
             paramLabel = "FOLDER",
             required = true,
             description = "Folder of the backup: new, empty, or a backup of this cluster.")
@@ -175,7 +178,11 @@ final class BackupCreateCommand extends TallyCommand {
         if (open.isGiven()) {
             say("metrics at %s", open.url());
         }
-        job.follow(interval == null ? DEFAULT_INTERVAL : interval);
+        try (Pulse pulse = Pulse.open()) {
+            // An increment may take hours.
+            pulse.beat(false);
+            job.follow(interval == null ? DEFAULT_INTERVAL : interval);
+        }
     }
 
     /** Runs after each finished run, also with {@code --follow}. */

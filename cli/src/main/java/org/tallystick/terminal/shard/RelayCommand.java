@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.tallystick.client.relay.ShardRelay;
+import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.embedded.RemoteShards;
 import org.tallystick.terminal.console.ClusterWait;
 import org.tallystick.terminal.console.ConnectionOptions;
@@ -98,15 +99,18 @@ final class RelayCommand extends TallyCommand {
         say("relaying between the shards %s%s", status.shards(), pages.isGiven() ? "; metrics at " + pages.url() : "");
         long beganNs = System.nanoTime();
         Set<String> told = Set.of();
-        while (!isStopped && !relay.isRefused()) {
-            work(relay);
-            Set<String> troubles = status.troubles();
-            if (System.nanoTime() - beganNs >= SILENT_NS && !troubles.equals(told)) {
-                troubles.stream().filter(Predicate.not(told::contains)).forEach(this::warn);
-                if (troubles.isEmpty()) {
-                    say("all shards answer, and all transfers can move");
+        try (Pulse pulse = Pulse.open()) {
+            while (!isStopped && !relay.isRefused()) {
+                pulse.beat();
+                work(relay);
+                Set<String> troubles = status.troubles();
+                if (System.nanoTime() - beganNs >= SILENT_NS && !troubles.equals(told)) {
+                    troubles.stream().filter(Predicate.not(told::contains)).forEach(this::warn);
+                    if (troubles.isEmpty()) {
+                        say("all shards answer, and all transfers can move");
+                    }
+                    told = troubles;
                 }
-                told = troubles;
             }
         }
         if (isStopped) {

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.status.CountersReader;
+import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.consensus.ClockRule;
@@ -279,8 +280,15 @@ public final class NodeMain {
             log.error("does not start: " + e.getMessage(), e);
             return codeOf(e);
         }
+        // Closing waits for the node's other threads, so it is watched too.
+        try (Pulse pulse = Pulse.open(node::rounds)) {
+            return driveAndClose(node, pulse);
+        }
+    }
+
+    private ExitCode driveAndClose(ExchangeNode node, Pulse pulse) {
         try {
-            drive(node);
+            drive(node, pulse);
         } catch (NodeFailedException e) {
             close(node::onClose);
             // The others may have purged what follows its copy.
@@ -351,7 +359,7 @@ public final class NodeMain {
     }
 
     /** Throws a {@link StorageException} where the disk is next to full. */
-    private void drive(ExchangeNode node) {
+    private void drive(ExchangeNode node, Pulse pulse) {
         NodeIdle idle = new NodeIdle(node);
         ElectionWatch elections = new ElectionWatch(node, node.counters(), log);
         DiskRoom room = config.diskRoom();
@@ -363,6 +371,7 @@ public final class NodeMain {
             if (nowNs - watchNs >= 0) {
                 watchNs = nowNs + WATCH_INTERVAL_NS;
                 elections.poll(nowNs);
+                pulse.beat(elections.wasReady);
                 room.poll(nowNs, warn);
                 note.poll(node.gate(), warn);
             }

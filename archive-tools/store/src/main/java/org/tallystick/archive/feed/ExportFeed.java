@@ -21,6 +21,7 @@ import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.internal.Daemons;
+import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.codecs.schema.Names;
 
 /**
@@ -289,6 +290,8 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
     }
 
     private void awaitWritten() {
+        // The store may be locked or unavailable for any time.
+        Pulse.excuseWait();
         try {
             written.get();
         } catch (InterruptedException e) {

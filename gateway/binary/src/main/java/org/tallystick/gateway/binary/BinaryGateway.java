@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
+import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.Worker;
@@ -73,10 +74,11 @@ public final class BinaryGateway implements AutoCloseable {
 
     private void run() {
         loop.setOwningThread(Thread.currentThread());
-        try {
+        try (Pulse pulse = Pulse.open()) {
             Channel listener = listen();
             int work = 0;
             while (!worker.isClosed()) {
+                pulse.beat();
                 work = round(work);
             }
             listener.close();

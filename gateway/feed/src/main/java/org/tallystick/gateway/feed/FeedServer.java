@@ -17,6 +17,7 @@ import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.transport.FeedAddress;
+import org.tallystick.codecs.internal.Pulse;
 
 /**
  * One feed process: the public feed, snapshots for new readers, and each participant's own view with its history. If
@@ -183,16 +184,19 @@ public final class FeedServer implements AutoCloseable {
                 market.readBackup(() -> isClosed);
             }
             market.connect();
-            while (!isClosed && !completion.isDone()) {
-                idle.idle(market.poll());
-                obstacle = market.isCaughtUp() ? null : "it has not caught up with the event stream of any node";
-                hasReadBackup &= !market.isCaughtUp();
-                hasAskedPeers &= !market.isCaughtUp();
-                if (!ready.isDone() && state.feed().isCaughtUp()) {
-                    config.log()
-                            .accept("serving at " + config.address() + " from event "
-                                    + state.feed().seq() + " on");
-                    ready.complete(null);
+            try (Pulse pulse = Pulse.open()) {
+                while (!isClosed && !completion.isDone()) {
+                    pulse.beat(market.isCaughtUp());
+                    idle.idle(market.poll());
+                    obstacle = market.isCaughtUp() ? null : "it has not caught up with the event stream of any node";
+                    hasReadBackup &= !market.isCaughtUp();
+                    hasAskedPeers &= !market.isCaughtUp();
+                    if (!ready.isDone() && state.feed().isCaughtUp()) {
+                        config.log()
+                                .accept("serving at " + config.address() + " from event "
+                                        + state.feed().seq() + " on");
+                        ready.complete(null);
+                    }
                 }
             }
             market.saveLast();

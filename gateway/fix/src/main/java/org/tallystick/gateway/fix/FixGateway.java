@@ -23,6 +23,7 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.internal.Doorbell;
+import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.codecs.internal.WakingIdle;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.common.GuardedLog;
@@ -189,8 +190,9 @@ public final class FixGateway implements AutoCloseable {
     private void run() {
         RuntimeException failure = new IllegalStateException("the gateway's thread has ended with an error");
         inputs.listen();
-        try {
+        try (Pulse pulse = Pulse.open()) {
             while (isRunning) {
+                pulse.beat();
                 accept();
                 round();
             }

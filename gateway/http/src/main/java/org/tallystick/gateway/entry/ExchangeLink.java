@@ -28,6 +28,7 @@ import org.tallystick.client.access.SessionLease;
 import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.ListedDirectoryDecoder;
+import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.codecs.internal.WakingIdle;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ListKind;
@@ -386,9 +387,11 @@ public final class ExchangeLink extends CommandLink implements RequestAuthentica
 
     private void run() {
         try (lease;
-                connection) {
+                connection;
+                Pulse pulse = Pulse.open()) {
             long workedNs = System.nanoTime();
             while (isRunning) {
+                pulse.beat();
                 if (work() > 0) {
                     workedNs = System.nanoTime();
                 } else if (switches.isEmpty() && busy.isEmpty()) {

@@ -44,6 +44,7 @@ import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReaderState;
+import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.gateway.common.DiskSpace;
 import org.tallystick.gateway.common.Worker;
@@ -383,7 +384,8 @@ public final class HistoryStore implements AutoCloseable {
         });
         try (ExportFeed feed = new ExportFeed(OPTIONS, names, from, sink, BATCH_EVENTS)
                         .resume(origin.canSeek ? store.books() : null, log);
-                EventSource source = read(feed, names)) {
+                EventSource source = read(feed, names);
+                Pulse pulse = Pulse.open()) {
             if (!verify(feed, source, from)) {
                 return;
             }
@@ -393,6 +395,7 @@ public final class HistoryStore implements AutoCloseable {
                 if (damage != null) {
                     throw damage;
                 }
+                pulse.beat(false);
                 int work = source.poll().getAsInt();
                 boolean isWanted = wantedSeq.get() > storedSeq;
                 if (work == 0) {

@@ -8,6 +8,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.internal.EventRecord;
 import org.tallystick.codecs.internal.Doorbell;
+import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.codecs.internal.WakingIdle;
 import org.tallystick.gateway.common.Worker;
 
@@ -48,8 +49,10 @@ public final class LiveMarket implements AutoCloseable {
 
     private void read(Supplier<EventRecord.Cursor> opening, IdleStrategy idle, Doorbell changes) {
         long pollNs = LEAST_POLL_NS;
-        try (EventRecord.Cursor reader = opening.get()) {
+        try (EventRecord.Cursor reader = opening.get();
+                Pulse pulse = Pulse.open()) {
             while (!worker.isClosed()) {
+                pulse.beat(reader.isCaughtUp());
                 if (reader.poll() > 0) {
                     changes.ring();
                     pollNs = LEAST_POLL_NS;

@@ -25,6 +25,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.websocket.core.WebSocketComponents;
 import org.eclipse.jetty.websocket.core.server.Handshaker;
 import org.tallystick.codecs.internal.Doorbell;
+import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.codecs.internal.Sleeper;
 import org.tallystick.gateway.common.GuardedLog;
 import org.tallystick.gateway.common.Worker;
@@ -145,12 +146,15 @@ public final class SocketHub implements AutoCloseable {
 
     private void run() {
         requests.listen();
-        while (!worker.isClosed()) {
-            long nowNs = System.nanoTime();
-            int nextFirst = round(nowNs, review(nowNs));
-            subscribers.forEach(subscriber -> subscriber.send(nowNs));
-            Collections.rotate(subscribers, -nextFirst);
-            awaitTick(nowNs, pace.gapNs(subscribers.size(), newEvents, System.nanoTime() - nowNs));
+        try (Pulse pulse = Pulse.open()) {
+            while (!worker.isClosed()) {
+                pulse.beat();
+                long nowNs = System.nanoTime();
+                int nextFirst = round(nowNs, review(nowNs));
+                subscribers.forEach(subscriber -> subscriber.send(nowNs));
+                Collections.rotate(subscribers, -nextFirst);
+                awaitTick(nowNs, pace.gapNs(subscribers.size(), newEvents, System.nanoTime() - nowNs));
+            }
         }
         takeLeave();
     }

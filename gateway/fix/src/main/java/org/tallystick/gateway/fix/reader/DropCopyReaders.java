@@ -15,6 +15,7 @@ import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.internal.Doorbell;
+import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.gateway.fix.message.ExchangeReport;
 
 /** Follows the views of the participants that have a drop copy session, on one thread. */
@@ -141,18 +142,21 @@ public final class DropCopyReaders implements AutoCloseable {
 
     private void run() {
         long pauseNs = PAUSE_NS;
-        while (isRunning) {
-            int work = 0;
-            for (Copy copy : copies) {
-                if (copy.isClosed || copy.failure != null) {
-                    copies.remove(copy);
-                    CloseHelper.quietClose(copy.feed);
-                } else {
-                    work += copy.poll();
+        try (Pulse pulse = Pulse.open()) {
+            while (isRunning) {
+                pulse.beat(false);
+                int work = 0;
+                for (Copy copy : copies) {
+                    if (copy.isClosed || copy.failure != null) {
+                        copies.remove(copy);
+                        CloseHelper.quietClose(copy.feed);
+                    } else {
+                        work += copy.poll();
+                    }
                 }
+                boolean isActive = work > 0 || bell.listen().sleep(copies.isEmpty() ? SILENCE_NS : pauseNs);
+                pauseNs = isActive ? PAUSE_NS : Math.min(LONGEST_PAUSE_NS, 2 * pauseNs);
             }
-            boolean isActive = work > 0 || bell.listen().sleep(copies.isEmpty() ? SILENCE_NS : pauseNs);
-            pauseNs = isActive ? PAUSE_NS : Math.min(LONGEST_PAUSE_NS, 2 * pauseNs);
         }
         copies.forEach(copy -> CloseHelper.quietClose(copy.feed));
     }
