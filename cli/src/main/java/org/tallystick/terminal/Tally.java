@@ -1,5 +1,6 @@
 package org.tallystick.terminal;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,10 +26,12 @@ import org.tallystick.terminal.console.Failures;
 import org.tallystick.terminal.console.HeapWatch;
 import org.tallystick.terminal.console.HelpLayout;
 import org.tallystick.terminal.console.Interval;
+import org.tallystick.terminal.console.LocalPath;
 import org.tallystick.terminal.console.PlainWriter;
 import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.console.TallyVersion;
 import org.tallystick.terminal.console.UsageErrors;
+import org.tallystick.terminal.console.Watchdog;
 import org.tallystick.terminal.flow.DemoCommand;
 import org.tallystick.terminal.flow.FlowCommand;
 import org.tallystick.terminal.flow.PaperCommand;
@@ -130,6 +133,7 @@ public final class Tally implements Runnable {
         // The commands keep the stream itself for colours and progress, and escape their own text.
         command.setErr(command.getErr());
         System.setErr(PlainWriter.ofErrors(System.err));
+        Watchdog.startIfAsked(System.getenv());
         HeapWatch.startFor(command.getCommandName());
         final int exitCode = command.execute(words.toArray(String[]::new));
         ClassArchive.updateAfter(exitCode);
@@ -151,6 +155,7 @@ public final class Tally implements Runnable {
                     parsed.originalArgs().toArray(String[]::new));
             return ExitCodes.FAILED;
         });
+        commandLine.registerConverter(Path.class, new LocalPath());
         commandLine.registerConverter(Duration.class, new Interval());
         commandLine.registerConverter(ArchiveAddress.class, reading(ArchiveAddress::parse));
         commandLine.registerConverter(FlowProfile.class, reading(word -> named(word, FlowProfile.values())));

@@ -10,6 +10,7 @@ import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.node.storage.StorageException;
 import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.LocalPath;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
@@ -34,6 +35,7 @@ final class BackupExtractCommand extends TallyCommand {
 
     @Option(
             names = "--to",
+            converter = LocalPath.Target.class,
             paramLabel = "DIR",
             required = true,
             description = "Gets the subdirectories settings, seal and gateway.")

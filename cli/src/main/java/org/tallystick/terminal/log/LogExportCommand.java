@@ -31,6 +31,7 @@ import org.tallystick.gateway.common.WriteFailures;
 import org.tallystick.terminal.console.ClusterWait;
 import org.tallystick.terminal.console.EngineTimeConverter;
 import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.LocalPath;
 import org.tallystick.terminal.console.MetricsPages;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
@@ -150,6 +151,10 @@ public final class LogExportCommand extends TallyCommand {
     @Override
     public Integer call() throws Exception {
         check(to != null, "Say where to: --to duckdb:FILE, --to postgres://..., or --to FOLDER --format csv");
+        if (!RowStore.isStore(to) || to.matches("duckdb:.*:/.*")) {
+            String problem = LocalPath.problemOfTarget(to.replaceFirst("^duckdb:", ""));
+            check(problem == null, "--to takes duckdb:FILE, postgres://... or a folder: " + problem);
+        }
         check(depth >= 1, "--depth must be 1 or more but was " + depth);
         check(candles.toNanos() % TimeUnit.SECONDS.toNanos(1) == 0, "--candles must be whole seconds");
         check(isFollowing || !rebuilds, "--rebuild-after-restore needs --follow");

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 
 /** Lines of {@code key = value}. Every complaint is an {@link IllegalArgumentException} that names the line. */
 final class ConfFile {
+    private static final String EXPECTED_LINE = "expected KEY = VALUE, or a comment that begins with #";
     private static final int MAX_LENGTH = 1 << 16;
     private static final Pattern COMMENT = Pattern.compile("(^|\\s)#.*");
     private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'");
@@ -59,12 +60,15 @@ final class ConfFile {
         String[] sides = line.split("=", 2);
         String key = sides[0].strip();
         if (sides.length < 2 || key.isEmpty()) {
-            throw new IllegalArgumentException(place + "expected KEY = VALUE, or a comment that begins with #");
+            throw new IllegalArgumentException(
+                    place + EXPECTED_LINE + (line.startsWith("[") ? ". The file has no sections" : ""));
         }
         Integer earlier = lines.put(key, number);
         if (earlier != null) {
+            // In a malformed line, a password may stand before the equals sign.
+            String shown = key.matches("[\\w.-]+") && !sides[1].matches("=*") ? " '" + key + "'" : "";
             throw new IllegalArgumentException(
-                    place + "duplicate key '" + key + "', which line " + earlier + " has already");
+                    place + "duplicate key" + shown + ", which line " + earlier + " has already");
         }
         String value = sides[1].strip();
         values.put(key, QUOTED.matcher(value).matches() ? value.substring(1, value.length() - 1) : value);
@@ -74,8 +78,26 @@ final class ConfFile {
         return text;
     }
 
+    /** Rejects a line such as {@code key: a=b} without repeating it, since it may hold a password. */
+    void requirePlainKey(String key) {
+        if (!key.matches("[\\w.-]+")) {
+            throw new IllegalArgumentException(path + ", line " + line(key) + ": " + EXPECTED_LINE);
+        }
+    }
+
+    /** Rejects a {@code --set} of which a line would keep only a part. */
+    static void checkSetting(String key, String value) {
+        String line = key + " = " + value;
+        if (line.lines().count() > 1
+                || line.substring(withoutComment(line).length()).matches("#.*|\\s#\\S.*")) {
+            throw new IllegalArgumentException(
+                    "--set " + key + ": expected one line, with quotes around a value that has a space and #");
+        }
+    }
+
     /** The same file with another value for a key. */
     ConfFile with(String key, String value) {
+        checkSetting(key, value);
         List<String> all = new ArrayList<>(text.lines().toList());
         if (line(key) == 0) {
             all.add(key + " = " + value);

@@ -15,6 +15,7 @@ import org.tallystick.node.local.DetachedJvm;
  * @param shard     {@link #ALL_SHARDS} if it serves all of them
  * @param index     among those of its kind in its shard
  * @param address   where clients reach it, unresolved; null if they do not
+ * @param metrics   where it serves metrics and probes, unresolved
  * @param key       null for a node or a binary gateway
  * @param arguments of {@code tally}
  */
@@ -24,12 +25,16 @@ record Part(
         int shard,
         int index,
         InetSocketAddress address,
-        int metricsPort,
+        InetSocketAddress metrics,
         PartKey key,
         List<String> arguments,
         Path log) {
     static final int ALL_SHARDS = -1;
     static final String LOOPBACK = "127.0.0.1";
+    static final String MESSAGE_LOG = "--message-log";
+
+    /** Binding a lower one takes a privilege. */
+    static final int FIRST_USER_PORT = 1024;
 
     /** Begins the JVM flag that marks its process. */
     static final String FLAG = "-Dtally.venue=";
@@ -42,6 +47,10 @@ record Part(
     List<String> jvmFlags() {
         return List.of(
                 "-Xms32m", "-XX:+ExitOnOutOfMemoryError", isGateway() ? "-XX:+UseParallelGC" : "-XX:+UseSerialGC");
+    }
+
+    int metricsPort() {
+        return metrics.getPort();
     }
 
     boolean isGateway() {
@@ -59,7 +68,7 @@ record Part(
     /** The values of an option, written with or without an equals sign. */
     Stream<String> values(String option) {
         List<String> words = arguments.stream()
-                .flatMap(word -> Stream.of(word.split("=", 2)))
+                .flatMap(word -> Stream.of(word.split("=", word.startsWith("-") ? 2 : 1)))
                 .toList();
         return IntStream.range(1, words.size())
                 .filter(i -> option.equals(words.get(i - 1)))
@@ -68,8 +77,7 @@ record Part(
 
     /** All that it binds, beginning with its metrics. */
     List<InetSocketAddress> sockets() {
-        List<InetSocketAddress> all =
-                new ArrayList<>(List.of(InetSocketAddress.createUnresolved(LOOPBACK, metricsPort)));
+        List<InetSocketAddress> all = new ArrayList<>(List.of(metrics));
         for (int i = 0; address != null && i < (isNode() ? Member.PORTS : 1); i++) {
             all.add(InetSocketAddress.createUnresolved(address.getHostString(), address.getPort() + i));
         }

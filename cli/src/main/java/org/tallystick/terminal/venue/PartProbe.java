@@ -16,8 +16,8 @@ import org.tallystick.gateway.common.Probes;
 import org.tallystick.terminal.console.Failures;
 import org.tallystick.terminal.console.MetricsPages;
 
-/** Reads the probes and metrics that a part serves on loopback. */
-record PartProbe(int port) {
+/** Reads the probes and metrics that a part serves. */
+record PartProbe(String host, int port) {
     private static final int TIMEOUT_MS = 5000;
 
     /** Why it is not ready, or null if it is. */
@@ -54,9 +54,8 @@ record PartProbe(int port) {
     }
 
     private String read(String path) throws IOException {
-        HttpURLConnection request = (HttpURLConnection) URI.create("http://" + Part.LOOPBACK + ":" + port + path)
-                .toURL()
-                .openConnection(Proxy.NO_PROXY);
+        HttpURLConnection request = (HttpURLConnection)
+                URI.create("http://" + host + ":" + port + path).toURL().openConnection(Proxy.NO_PROXY);
         request.setConnectTimeout(TIMEOUT_MS);
         request.setReadTimeout(TIMEOUT_MS);
         request.setInstanceFollowRedirects(false);

@@ -42,6 +42,7 @@ final class Venue {
 
     private static final String KEY_STORE = "--tls-keystore";
     private static final String ALLOW_PLAIN = "--allow-plain";
+    private static final String OPEN_NETWORK = "--open-network";
     private static final int PORTS_PER_NODE = 10;
 
     // Offsets from a node's first port.
@@ -99,7 +100,7 @@ final class Venue {
                     shard,
                     id,
                     InetSocketAddress.createUnresolved(member.host(), member.basePort()),
-                    member.basePort() + NODE_METRICS,
+                    InetSocketAddress.createUnresolved(file.metrics, member.basePort() + NODE_METRICS),
                     null,
                     List.of("node", "run", home.resolve(node + ".properties").toString()),
                     home.resolve(node + ".log")));
@@ -174,8 +175,11 @@ final class Venue {
         if (key != null) {
             words.add("--key=" + key.file(folder));
         }
-        words.add("--metrics=" + Part.LOOPBACK + ":" + metrics);
+        words.add("--metrics=" + file.metrics + ":" + metrics);
         words.addAll(file.conf.words(kind + ".options"));
+        if (file.hasOpenMetrics() && !words.contains(OPEN_NETWORK)) {
+            words.add(OPEN_NETWORK);
+        }
         String name = prefix(shard) + kind + (address == null ? "" : "-" + index);
         parts.add(new Part(
                 name,
@@ -183,7 +187,7 @@ final class Venue {
                 shard,
                 index,
                 address,
-                metrics,
+                InetSocketAddress.createUnresolved(file.metrics, metrics),
                 key,
                 words,
                 folder.resolve("logs").resolve(name + ".log")));
@@ -204,6 +208,10 @@ final class Venue {
     /** The directory of a shard's cluster. */
     Path folder(int shard) {
         return ofShard(folder, shard);
+    }
+
+    Path nodeFolder(Part node) {
+        return folder(node.shard()).resolve("node-" + node.index());
     }
 
     Path backup(int shard) {
@@ -262,7 +270,11 @@ final class Venue {
     SortedMap<String, String> nodeSettings() {
         SortedMap<String, String> all = new TreeMap<>(file.nodeSettings);
         all.put(NodeSettings.Key.REQUIRE_KEYS.text, "true");
-        all.put(NodeSettings.Key.METRICS.text, Part.LOOPBACK + ":+" + NODE_METRICS);
+        all.put(NodeSettings.Key.METRICS.text, file.metrics + ":+" + NODE_METRICS);
+        if (file.hasOpenMetrics()) {
+            // This only permits the address above. The members stay on loopback.
+            all.put(NodeSettings.Key.OPEN_NETWORK.text, "true");
+        }
         return all;
     }
 
@@ -283,7 +295,7 @@ final class Venue {
 
     /** Whether a node last started with the threading that the file names, as far as it has noted that. */
     boolean hasCurrentThreading(Part node) {
-        Map<String, String> noted = SettingsNote.read(folder(node.shard()).resolve("node-" + node.index()));
+        Map<String, String> noted = SettingsNote.read(nodeFolder(node));
         return file.threading == null
                 || noted.isEmpty()
                 || file.threading.equals(noted.getOrDefault(VenueFile.THREADING, "auto"));
@@ -297,8 +309,7 @@ final class Venue {
 
     /** Variables for the parts' environment. */
     Map<String, String> secrets() throws IOException {
-        Path path = folder.resolve(SECRETS);
-        return Files.exists(path) ? ConfFile.read(path).values() : Map.of();
+        return new SecretsFile(folder.resolve(SECRETS)).variables;
     }
 
     /** A gateway's address for a client on this machine. */

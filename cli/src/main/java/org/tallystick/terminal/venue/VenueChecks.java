@@ -39,32 +39,6 @@ import picocli.CommandLine.ParseResult;
 
 /** What can be found wrong with a venue file before anything is changed. */
 final class VenueChecks {
-    /** Options that would point a part at another exchange or address, or end it. */
-    private static final List<String> RESERVED = List.of(
-            "--cluster",
-            "--members",
-            "--shard-file",
-            "--shard",
-            "--connect",
-            "--gateway",
-            "--as",
-            "--key",
-            "--metrics",
-            "--listen",
-            "--bind",
-            "--port",
-            "--recorded",
-            "--open",
-            "--folder",
-            "--to",
-            "--once",
-            "--until",
-            "--retention",
-            "--help",
-            "-h",
-            "--version",
-            "-V");
-
     private final Venue venue;
     private final VenueFile file;
     private final ConfFile conf;
@@ -77,11 +51,22 @@ final class VenueChecks {
 
     /** All but whether the ports are free. */
     void checkFile(CommandTree commands) throws IOException {
+        new ValueChecks(venue, commands).check(conf.values().keySet());
         checkWithoutSecrets();
         Map<String, String> secrets = venue.secrets();
         venue.parts.stream()
                 .filter(part -> !part.isNode() && part.shard() <= 0)
                 .forEach(part -> checkOptions(part, commands, secrets));
+    }
+
+    /** What is valid, but may be meant otherwise. */
+    List<String> warnings() throws IOException {
+        List<String> all = new ArrayList<>(new SecretsFile(venue.folder.resolve(Venue.SECRETS)).warnings);
+        if (file.retention != null && file.retention.matches("\\d\\d?M")) {
+            all.add(conf.wrong(VenueFile.RETENTION, "M means megabytes. For months, write days, such as 90d", null)
+                    .getMessage());
+        }
+        return all;
     }
 
     /** All that needs neither keys nor passwords. */
@@ -174,8 +159,8 @@ final class VenueChecks {
             } catch (ExportException | IllegalArgumentException e) {
                 throw conf.wrong("export", e.getMessage(), e);
             }
-            if (file.export.startsWith("duckdb:")) {
-                Path target = venue.folder.resolve(file.export.split(":", 2)[1]);
+            if (file.exportFile() != null) {
+                Path target = venue.folder.resolve(file.exportFile());
                 conf.require(!Files.isDirectory(target), "export", target + " is a directory");
                 checkWritable("export", target.getParent());
             }
@@ -195,11 +180,6 @@ final class VenueChecks {
 
     private void checkOptions(Part part, CommandTree commands, Map<String, String> secrets) {
         String options = part.kind() + ".options";
-        conf.words(options)
-                .forEach(word -> conf.require(
-                        !RESERVED.contains(word.split("=", 2)[0]),
-                        options,
-                        word + " cannot be set for a part of a venue"));
         boolean hasOptions = conf.line(options) > 0;
         if (!hasOptions
                 && (!part.isGateway() || Part.LOOPBACK.equals(part.address().getHostString()))) {
@@ -278,6 +258,11 @@ final class VenueChecks {
 
     /** Ports that the venue's own processes hold do not count as taken. */
     void checkPortsFree(List<PartProcess> running) {
+        conf.require(
+                obstacle(file.metrics, 0, false) == null,
+                VenueFile.METRICS,
+                file.metrics + " is not an address of this machine. Name one, or 0.0.0.0 for all");
+        boolean hasUnits = running.stream().anyMatch(PartProcess::isUnit);
         Set<Integer> own = new HashSet<>();
         running.forEach(process -> own.addAll(process.ports()));
         for (Part part : venue.parts) {
@@ -294,11 +279,14 @@ final class VenueChecks {
                 conf.require(obstacle(host, 0, false) == null, key, host + " is not an address of this machine");
                 String why =
                         own.contains(socket.getPort()) ? null : obstacle(host, socket.getPort(), !part.isGateway());
+                boolean needsUnit = socket.getPort() < Part.FIRST_USER_PORT && why != null && why.contains("denied");
                 conf.require(
-                        why == null,
+                        why == null || needsUnit && hasUnits,
                         key,
-                        "port " + socket.getPort() + ", which " + part.name() + " needs, is taken or forbidden: "
-                                + why);
+                        "port " + socket.getPort() + ", which " + part.name() + " needs, is taken or forbidden: " + why
+                                + (needsUnit
+                                        ? ". A systemd unit may bind it: start the units with a higher port, and then change it"
+                                        : ""));
             }
         }
     }

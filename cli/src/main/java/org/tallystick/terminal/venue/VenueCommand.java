@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
             VenueStatusCommand.class,
             VenueDownCommand.class,
             VenueRestoreCommand.class,
-            VenueUnitsCommand.class
+            VenueUnitsCommand.class,
+            VenueTargetsCommand.class
         })
 public final class VenueCommand extends CommandGroup {}

@@ -30,7 +30,9 @@ final class VenueFile {
     static final String FEEDS = "feeds";
     static final String RETENTION = "retention";
     static final String INSTRUMENTS = "instruments";
+    static final String METRICS = "metrics";
     static final String NODE_PREFIX = "node.";
+    static final String HOST = "[\\w.-]+|\\[[\\p{XDigit}:.]+]";
 
     static final int PORTS_PER_SHARD = 100;
     static final int MAX_GATEWAYS = 10;
@@ -43,9 +45,9 @@ final class VenueFile {
     private static final String ON = "(?i)on|yes|true";
     private static final int MAX_PORT = 65_535;
     private static final String OFF = "(?i)off|no|false|none";
-    private static final Pattern ADDRESS = Pattern.compile("(?:([\\w.-]+|\\[[\\p{XDigit}:.]+]):)?(\\d{1,5})");
+    private static final Pattern ADDRESS = Pattern.compile("(?:(" + HOST + "):)?(\\d{1,5})");
     private static final Set<String> OWN_NODE_SETTINGS =
-            Set.of("folder", "memberId", "members", DURABILITY, THREADING, "requireKeys", "metrics", "nodeKey", "log");
+            Set.of("folder", "memberId", "members", DURABILITY, THREADING, "requireKeys", METRICS, "nodeKey", "log");
 
     final ConfFile conf;
     final int nodes;
@@ -56,6 +58,9 @@ final class VenueFile {
 
     /** Null keeps that of the last start. */
     final String threading;
+
+    /** The host on which all parts serve their metrics and probes. */
+    final String metrics;
 
     final List<InetSocketAddress> http;
     final List<InetSocketAddress> fix;
@@ -77,12 +82,22 @@ final class VenueFile {
         conf.require(conf.line(NODES) > 0, NODES, "every venue needs this key: 1, 3 or 5");
         nodes = Integer.parseInt(conf.get(NODES, null, "[135]", "1, 3 or 5"));
         shards = conf.number(SHARDS, 1, 1, LocalShards.MOST);
-        ports = conf.number(PORTS, DEFAULT_PORTS, 1024, MAX_PORT + 1 - shards * PORTS_PER_SHARD);
+        ports = conf.number(PORTS, DEFAULT_PORTS, Part.FIRST_USER_PORT, MAX_PORT + 1 - shards * PORTS_PER_SHARD);
         feeds = conf.get(FEEDS, "").matches(OFF) ? 0 : conf.number(FEEDS, Math.min(2, nodes), 0, 5);
         conf.require(
                 feeds <= nodes, FEEDS, "at most one for each node, because clients look for them beside the nodes");
         durability = conf.get(DURABILITY, "disk", "disk|memory", "disk or memory");
         threading = conf.get(THREADING, null, "auto|quiet|local|dedicated", "auto, quiet, local or dedicated");
+        metrics = conf.get(
+                METRICS,
+                Part.LOOPBACK,
+                "(?!(" + ForeignSyntax.SWITCHES + "|all|\\d+|\\[[^:]*])$)(" + HOST + ")",
+                "a host without a port: 127.0.0.1, another address of this machine, or 0.0.0.0 for all");
+        String open = NODE_PREFIX + NodeSettings.Key.OPEN_NETWORK.text;
+        conf.require(
+                !hasOpenMetrics() || "true".equals(conf.get(open, "true")),
+                open,
+                "contradicts metrics in line " + conf.line(METRICS) + ". Remove one of them");
         http = addresses("http", MAX_GATEWAYS, MAX_PORT);
         fix = addresses("fix", MAX_GATEWAYS, MAX_PORT + 1 - shards);
         // Not 9880: that is the usual FIX port of shard 2, and a second venue would have to move it.
@@ -104,18 +119,19 @@ final class VenueFile {
                 symbol.matches("(?![-@])[!-~]{1," + MessageLimits.MAX_NAME_LENGTH + "}"),
                 INSTRUMENTS,
                 "'" + symbol + "' is not a symbol: expected up to " + MessageLimits.MAX_NAME_LENGTH
-                        + " ASCII characters without spaces"));
+                        + " ASCII characters without spaces, and commas only between symbols"));
         Stream.of(PartKind.values()).forEach(this::heap);
     }
 
     private void readKeys() {
         Set<String> known = new TreeSet<>(
-                List.of(NODES, SHARDS, PORTS, HEAP, DURABILITY, THREADING, FEEDS, RETENTION, INSTRUMENTS));
+                List.of(NODES, SHARDS, PORTS, HEAP, DURABILITY, THREADING, FEEDS, RETENTION, INSTRUMENTS, METRICS));
         EnumSet.range(PartKind.HTTP, PartKind.RELAY).forEach(kind -> known.add(kind.toString()));
         EnumSet.range(PartKind.FEED, PartKind.RELAY)
                 .forEach(kind -> known.addAll(List.of(kind + ".heap", kind + ".options")));
         Stream.of(NodeSettings.Key.values()).forEach(key -> known.add(NODE_PREFIX + key.text));
         conf.values().forEach((key, value) -> {
+            conf.requirePlainKey(key);
             if (!known.contains(key)) {
                 String hint = Spelling.nearest(key, known)
                         .map(name -> "Did you mean " + name + "? ")
@@ -125,10 +141,28 @@ final class VenueFile {
             conf.require(!value.isEmpty(), key, "has no value. Give it one, or remove the line");
             if (key.startsWith(NODE_PREFIX)) {
                 String setting = key.substring(NODE_PREFIX.length());
-                conf.require(!OWN_NODE_SETTINGS.contains(setting), key, "a venue sets this itself");
+                conf.require(
+                        !OWN_NODE_SETTINGS.contains(setting),
+                        key,
+                        "a venue sets this itself. "
+                                + (known.contains(setting) ? "Use the key " + setting : "Remove the line"));
                 nodeSettings.put(setting, value);
             }
         });
+    }
+
+    boolean hasOpenMetrics() {
+        return !List.of(Part.LOOPBACK, "localhost", "[::1]").contains(metrics);
+    }
+
+    /** Where this machine reaches the metrics and probes. */
+    String probeHost() {
+        return metrics.matches("[0.]+|\\[[0:]+]") ? Part.LOOPBACK : metrics;
+    }
+
+    /** Null unless the export goes to DuckDB. */
+    String exportFile() {
+        return export != null && export.startsWith("duckdb:") ? export.split(":", 2)[1] : null;
     }
 
     /** A line for each key that an earlier file had otherwise. */
@@ -180,7 +214,8 @@ final class VenueFile {
             conf.require(
                     port >= 1 && port <= maxPort,
                     key,
-                    "expected HOST:PORT with a port from 1 to " + maxPort + ", or off, but found '" + text + "'");
+                    "expected HOST:PORT with a port from 1 to " + maxPort + ", or off, but found '" + text
+                            + "'. Several read 127.0.0.1:8080, 127.0.0.1:8081");
             all.add(InetSocketAddress.createUnresolved(
                     Objects.requireNonNullElse(address.group(1), Part.LOOPBACK), port));
         }

@@ -53,6 +53,7 @@ final class VenueInitCommand extends VenueJob {
             instruments = ABC # added once, with tick 0.01, lot 1 and no money
 
             # feeds = 2 # default: 2, or 1 with one node
+            # metrics = 0.0.0.0 # lets other machines scrape; default: 127.0.0.1
             # http.options = --url https://trade.example.com --trusted-proxy 127.0.0.1
             # node.maxMessageRate = 5000
             """;
@@ -70,12 +71,14 @@ final class VenueInitCommand extends VenueJob {
         if (Files.exists(folder.resolve(Venue.CLUSTER_FILE)) || Files.exists(folder.resolve(ShardFile.NAME))) {
             throw new IllegalStateException(namedFolder() + " has a cluster already. Name a new directory with --dir");
         }
+        values.forEach(ConfFile::checkSetting);
         int shards = new VenueFile(new ConfFile(path, text())).shards;
         values.computeIfAbsent(
                 VenueFile.PORTS,
                 any -> Integer.toString(LocalShards.freePorts(folder, shards * VenueFile.PORTS_PER_SHARD)));
         VenueChecks checks = new VenueChecks(new Venue(folder, new ConfFile(path, text())));
         checks.checkFile(commands());
+        checks.warnings().forEach(this::warn);
         if (!Files.isDirectory(folder)) {
             Files.createDirectories(folder);
         }

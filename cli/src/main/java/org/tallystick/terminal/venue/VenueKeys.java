@@ -18,7 +18,7 @@ import org.tallystick.node.local.LocalCluster;
 /** Keeps a copy of every secret of a venue in its directory {@code keys}, so that this and the backup are all that it needs. */
 record VenueKeys(Venue venue) {
     /** Options of parts that name a file with a secret. */
-    private static final Set<String> OPTIONS = Set.of("--tls-keystore", "--cookie-secret", "--signing-key");
+    static final Set<String> OPTIONS = Set.of("--tls-keystore", "--cookie-secret", "--signing-key");
 
     private static final String SIGNING_KEY = "signing.key";
 

@@ -170,6 +170,9 @@ final class VenueRestoreCommand extends VenueJob {
     }
 
     private void checkAll(List<RestorePlan> plans) throws IOException {
+        new ValueChecks(venue, commands())
+                .check(values.keySet())
+                .forEach(problem -> notes.add("first: correct " + problem));
         new VenueChecks(venue).checkWithoutSecrets();
         for (RestorePlan plan : plans) {
             if (plan.shard >= venue.file.shards || plan.saved.isShard() && !venue.isSharded()) {

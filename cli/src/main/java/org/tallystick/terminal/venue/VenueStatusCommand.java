@@ -96,7 +96,7 @@ final class VenueStatusCommand extends VenueJob {
                     .put("freeBytes", each.freeBytes())
                     .put("certificateExpiry", Objects.toString(each.certificateExpiry(), null))
                     .put("note", each.note())
-                    .put("metrics", Part.LOOPBACK + ":" + part.metricsPort())
+                    .put("metrics", venue.file.probeHost() + ":" + part.metricsPort())
                     .put("log", part.log().toString());
             if (part.isNode()) {
                 watch.cluster(part.shard())

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -115,6 +116,7 @@ final class VenueUpCommand extends VenueJob {
 
     private int apply(OperatorDesk desk) throws IOException {
         readAndCheck();
+        new VenueChecks(venue).warnings().forEach(this::warn);
         boolean hasNewShards = ShardFile.in(venue.folder)
                 .filter(known -> known.entries().size() < venue.file.shards)
                 .isPresent();
@@ -203,6 +205,13 @@ final class VenueUpCommand extends VenueJob {
     private int leaveToSystemd(VenueNodes nodes, OperatorDesk desk) throws IOException {
         List<Part> due = new ArrayList<>(chosen(venue, restarts));
         due.addAll(setUp(desk));
+        for (Part part : venue.parts) {
+            // A unit can write only in directories that exist when it starts.
+            for (Path folder : new PartFiles(venue, part).written()) {
+                Files.createDirectories(
+                        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            }
+        }
         List<PartProcess> running = running();
         List<String> differing = Stream.concat(
                         venue.parts.stream()
@@ -281,7 +290,7 @@ final class VenueUpCommand extends VenueJob {
         Set<PartKind> failed = EnumSet.noneOf(PartKind.class);
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeout);
         parts.forEach((part, isRunning) -> {
-            PartProbe probe = new PartProbe(part.metricsPort());
+            PartProbe probe = new PartProbe(venue.file.probeHost(), part.metricsPort());
             String why = probe.obstacle();
             while (why != null && isRunning.getAsBoolean() && System.nanoTime() - deadlineNs < 0) {
                 LockSupport.parkNanos(PROBE_PAUSE_NS);

@@ -64,7 +64,7 @@ final class VenueWatch {
         if (process == null) {
             return down(part);
         }
-        PartProbe probe = new PartProbe(process.ports().get(0));
+        PartProbe probe = new PartProbe(venue.file.probeHost(), process.ports().get(0));
         Map<String, Double> metrics = probe.metrics();
         String obstacle = metrics.isEmpty() ? "it does not answer" : probe.obstacle();
         if (obstacle == null
@@ -176,7 +176,7 @@ final class VenueWatch {
             return down(part);
         }
         String obstacle = cluster.takesPart(node.id())
-                ? new PartProbe(part.metricsPort()).obstacle()
+                ? new PartProbe(venue.file.probeHost(), part.metricsPort()).obstacle()
                 : node.state() == NodeStatus.State.UP ? "it has no leader" : Wording.word(node.state());
         return new PartStatus(
                 part,
@@ -194,8 +194,8 @@ final class VenueWatch {
     }
 
     /** A price feed is no part of the venue, so only the leader shows that it has stopped. */
-    private static String stalePrices(Part leader) {
-        long stale = new PartProbe(leader.metricsPort())
+    private String stalePrices(Part leader) {
+        long stale = new PartProbe(venue.file.probeHost(), leader.metricsPort())
                 .metrics()
                 .getOrDefault("derivatives_stale{member=\"" + leader.index() + "\"}", 0.0)
                 .longValue();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.node.local.LocalShards;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.terminal.Tally;
@@ -73,6 +75,110 @@ final class VenueFileTest {
             """)
     void shouldNameCauseAndLineAndChangeNothing(String lines, String message) throws IOException {
         assertRefused("nodes = 1\n" + lines.replace(';', '\n'), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            backup = s3://venue-backups/prod          | a URL or a remote address
+            backup = 'gs://bucket'                    | a URL or a remote address
+            backup = sftp://ann:hunter2@nas/b         | a URL or a remote address
+            backup = b2:bucket/prod                   | a URL or a remote address
+            backup = :s3:bucket                       | a URL or a remote address
+            backup = ann@nas:backups                  | a URL or a remote address
+            backup = //nas/share                      | the name of a host
+            backup = file:///mnt/b                    | Leave out file://
+            backup = D:\\backups                      | a Windows path
+            backup = ..\\backups                      | a backslash
+            backup = ~/b                              | without ~ or $
+            backup = /mnt/$USER/b                     | not expanded
+            backup = b-${SITE}                        | not expanded
+            backup = %APPDATA%/b                      | not expanded
+            backup = b/%Y-%m                          | not expanded
+            backup = disabled                         | reads as a switch
+            backup = True                             | reads as a switch
+            backup = 0                                | reads as a switch
+            backup = off;                             | Remove the last character
+            backup = /mnt/b ; nightly                 | a comment begins with
+            backup = /mnt/b // nightly                | a comment begins with
+            backup = /mnt/b# nightly                  | a comment begins with
+            backup = ann's # it's new                 | a comment begins with
+            backup = /mnt/a, /mnt/b                   | expected one path
+            backup = /mnt/a /mnt/b                    | expected one path
+            backup = [b]                              | without brackets
+            backup = "b                               | straight quotes
+            backup == b                               | write KEY = VALUE
+            export = duckdb:s3://bucket/x.db          | a URL or a remote address
+            export = duckdb::memory:                  | expected a local path
+            export = duckdb://x.db                    | the name of a host
+            export = duckdb:///x.db                   | without ///
+            export = duckdb:x.db?threads=2            | expected one path
+            export = mysql://localhost/x              | expected duckdb:FILE
+            export = postgres://$USER@localhost/x     | not expanded
+            export = postgres://localhost/x;          | Remove the last character
+            export: postgres://a:hunter2@h/x?schema=s | expected KEY = VALUE
+            instruments = [ABC, XYZ]                  | without brackets
+            instruments = "ABC", "XYZ"                | straight quotes
+            instruments = ABC;XYZ                     | commas separate
+            instruments = ABC,                        | commas only between
+            instruments = $SYMBOLS                    | not expanded
+            instruments = disabled                    | expected symbols, or off
+            binary = 1                                | not a switch
+            http = 80:8080                            | ports are not mapped
+            metrics = 0.0.0.0:9100                    | a host without a port
+            metrics = on                              | a host without a port
+            node.metrics = 0.0.0.0:9100               | Use the key metrics
+            feed.options = --backup ~/b               | not expanded
+            feed.options = --backup remote:b          | a URL or a remote address
+            feed.options = --data=other               | sets it already
+            fix.options = --message-log off           | reads as a switch
+            fix.options = --data node-0               | holds the record
+            fix.options = settings A --schedule 00:00 | another command cannot be set
+            seal.options = --name ${HOST}             | not expanded
+            """)
+    void shouldRefuseTheHabitsOfOtherTools(String line, String remedy) throws IOException {
+        Files.writeString(dir.resolve("venue.conf"), "nodes = 1\n" + line + "\nfix = 9878\nseal = on");
+        assertFalse(venue("units").fails(2, "line 2: ", remedy).err().contains("hunter2"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "backup = False",
+                "backup = ./disabled",
+                "backup = ann's copy (2)#1",
+                "backup = 2027-01-01T09:30",
+                "backup = ./a, $b/copy",
+                "export = postgres://ann%40b@[::1]:5432/x?schema=s&sslmode=require",
+                "instruments = ON, ALL, BRK.B, BTC/USD, ES:H4, ^SPX, C#",
+                "fix = 9878\nfix.options = --message-log none --schedule 'ANN=08:00-17:30 Europe/London'"
+            })
+    void shouldAcceptUnusualValuesThatMeanWhatTheySay(String line) throws IOException {
+        Files.createDirectory(dir.resolve("a, $b"));
+        Files.writeString(dir.resolve("venue.conf"), "nodes = 1\n" + line);
+        venue("units").says("[Service]");
+    }
+
+    @Test
+    void shouldRefuseARemotePlaceOnTheCommandLine() {
+        for (String command : List.of(
+                "venue init --dir " + dir + " --set backup=s3://b/x",
+                "venue restore --from s3://b/x",
+                "backup create --to remote:x",
+                "backup verify --from ann@nas:x",
+                "log export --format csv --to gs://b/x")) {
+            Typed.alone(command).fails(2, "expected a local path");
+        }
+        assertThrows(IllegalArgumentException.class, () -> new ConfFile(dir, "").with("backup", "disk #2"));
+    }
+
+    @Test
+    void shouldOpenOnlyTheMetricsAndListThemForPrometheus() throws IOException {
+        Files.writeString(dir.resolve("venue.conf"), "nodes = 1\nshards = 2\nmetrics = 0.0.0.0");
+        venue("units").says("--listen=127.0.0.1:20009", "--metrics=0.0.0.0:20008 --open-network");
+        assertEquals(
+                "{'targets':['h:20105'],'labels':{'exchange':'tallystick','part':'shard-1-node-0','shard':'1'}}",
+                venue("targets --host h").json().get(1).toString().replace('"', '\''));
+        assertRefused("nodes = 1\nmetrics = 0.0.0.0\nnode.openNetwork = false", "contradicts metrics in line 2");
     }
 
     @Test

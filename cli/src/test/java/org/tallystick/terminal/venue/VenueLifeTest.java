@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
@@ -217,6 +218,28 @@ final class VenueLifeTest {
 
         tally("venue customer ALICE").says("tally_");
         assertEquals(other, status("shard-1-node-0").path("pid"));
+    }
+
+    @Test
+    void shouldRefuseABackupInAnObjectStoreAndStillRestoreAVenueThatHasOne() throws IOException {
+        String rest = "nodes = 1\nfeeds = 0\nnode.warmUp = off";
+        write("backup = s3://backups/prod", rest);
+        tally("venue up").fails(2, "line 1: backup: expected a local path");
+        assertArrayEquals(new String[] {"venue.conf"}, dir.toFile().list());
+
+        // This is how a release that accepted the URL has left its venue.
+        Path local = Files.createDirectories(dir.resolve("s3:/backups/prod"));
+        write("backup = ./s3:/backups/prod", rest);
+        tally("venue up").done();
+        write("backup = s3://backups/prod", rest);
+        Files.copy(dir.resolve("venue.conf"), dir.resolve(Venue.APPLIED), StandardCopyOption.REPLACE_EXISTING);
+        tally("venue up").fails(2, "The data so far is in " + local.toRealPath());
+        assertEquals("up", status("backup").path("state").asText());
+        loseAllBut("s3:", "keys");
+
+        String restore = "venue restore --from " + local;
+        tally(restore + " --set backup=gs://other").fails(2, "line 1: backup: expected a local path");
+        tally(restore).says("first: correct", "line 1: backup");
     }
 
     private void loseAllBut(String... kept) {

@@ -17,7 +17,8 @@ import org.agrona.CloseHelper;
 /**
  * A session's name that one client has for a while. An exchange keeps a session until somebody removes it, so short-lived programs must use
  * names again; and two that use one name at once supersede each other. A lease locks the first free file of its prefix in
- * the temporary folder. The file keeps a random tag, so other machines and users have other names.
+ * the temporary folder, or in that of the system property {@code tally.sessions}.
+ * The file keeps a random tag, so other machines and users have other names.
  */
 public final class SessionLease implements AutoCloseable {
     private static final int MAX_SLOTS = 1_000;
@@ -46,7 +47,9 @@ public final class SessionLease implements AutoCloseable {
     }
 
     static Path folder() {
-        return Path.of(System.getProperty("java.io.tmpdir"), "tally-sessions-" + System.getProperty("user.name"));
+        return Path.of(
+                System.getProperty("tally.sessions", System.getProperty("java.io.tmpdir")),
+                "tally-sessions-" + System.getProperty("user.name"));
     }
 
     static SessionLease take(Path folder, String holder, String prefix) {
