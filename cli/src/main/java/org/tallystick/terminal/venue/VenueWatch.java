@@ -1,6 +1,7 @@
 package org.tallystick.terminal.venue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -150,6 +151,8 @@ final class VenueWatch {
 
     private PartStatus down(Part part) {
         DiskSpace disk = disk(part);
+        // To another user than the venue's, every directory is read-only.
+        String unwritable = Files.isWritable(venue.folder) ? disk.obstacle() : null;
         return new PartStatus(
                 part,
                 PartStatus.DOWN,
@@ -160,7 +163,7 @@ final class VenueWatch {
                 freeBytes(disk),
                 null,
                 note(Stream.of(
-                        disk.isFull() ? disk.obstacle() : disk.shortage(),
+                        unwritable == null ? disk.shortage() : unwritable,
                         running.isEmpty()
                                 ? null
                                 : part.lastLines(1).stream()

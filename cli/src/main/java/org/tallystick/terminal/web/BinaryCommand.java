@@ -81,7 +81,10 @@ public final class BinaryCommand extends TallyCommand {
             if (open.isGiven()) {
                 say("Metrics      %s", open.url());
             }
-            return untilCtrlC(stop::countDown, STOP_TIMEOUT, () -> connect(address, given));
+            return untilCtrlC(
+                    stop::countDown,
+                    STOP_TIMEOUT,
+                    () -> open.retryingWrites(() -> stop.getCount() == 0, this::log, () -> connect(address, given)));
         }
     }
 

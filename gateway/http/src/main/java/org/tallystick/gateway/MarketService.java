@@ -303,7 +303,7 @@ final class MarketService implements AutoCloseable {
 
     /** Logs how far the past is read, every few seconds until it is done. */
     void tellProgress() {
-        if (System.nanoTime() - toldNs >= TimeUnit.SECONDS.toNanos(PROGRESS_SECONDS)) {
+        if (System.nanoTime() - toldNs >= TimeUnit.SECONDS.toNanos(PROGRESS_SECONDS) && store.obstacle() == null) {
             toldNs = System.nanoTime();
             boolean isFilling = isFilling();
             if (isFilling || isProgressTold) {

@@ -93,9 +93,7 @@ final class StatusServerTest {
     void shouldShowWithoutAKeyThatItHasNoLeader() throws IOException {
         assertEquals("member=1 members=3 state=WAITING ", ask(greeting -> "state"));
         assertTrue(new LeaderProbe(List.of(self)).isLeaderMissing());
-        assertFalse(
-                new LeaderProbe(List.of(new Member(self.host(), self.basePort() + 1))).isLeaderMissing(),
-                "it may be behind a firewall");
+        assertFalse(new LeaderProbe(List.of(members.get(0))).isLeaderMissing(), "it may be behind a firewall");
     }
 
     @Test

@@ -194,7 +194,8 @@ final class ServedMarket implements AutoCloseable {
             stateDueNs = nowNs + Math.max(LEAST_STATE_PAUSE_NS, STATE_SHARE * (System.nanoTime() - nowNs));
             work++;
         }
-        if (isSaveDue(nowNs)) {
+        // In this order, a failed save is thrown now, and not when the disk has long had space again.
+        if (!folder.isSaving() && isSaveDue(nowNs)) {
             saveInTurn(nowNs);
         }
         tellProgress(nowNs);

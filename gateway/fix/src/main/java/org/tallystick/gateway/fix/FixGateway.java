@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -69,13 +68,14 @@ public final class FixGateway implements AutoCloseable {
     private FixAcceptor acceptor;
     private InetSocketAddress address;
     private FixSessions sessions;
+    private String ending;
     private long workedNs = System.nanoTime();
     private volatile boolean isRunning = true;
     private volatile ServerCertificate certificate;
 
     // For the probes.
     private CompletableFuture<?> question = CompletableFuture.completedFuture(null);
-    private volatile String ending;
+
     private volatile boolean isProbed;
     private volatile boolean isConnected = true;
     private volatile boolean isAnswerDue;
@@ -203,7 +203,7 @@ public final class FixGateway implements AutoCloseable {
             }
             failure = null;
         } catch (RuntimeException e) {
-            failure = e;
+            failure = ending == null ? e : new IllegalStateException(ending, e);
         } finally {
             closeParts();
             if (failure == null) {
@@ -270,7 +270,7 @@ public final class FixGateway implements AutoCloseable {
     public String obstacle() {
         isProbed = true;
         if (!isConnected) {
-            return Objects.requireNonNullElse(ending, "it has no connection to the exchange");
+            return "it has no connection to the exchange";
         }
         if (System.nanoTime() - roundNs > ANSWER_NS) {
             return "the gateway's thread has stalled";
