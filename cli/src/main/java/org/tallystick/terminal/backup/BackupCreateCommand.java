@@ -140,7 +140,8 @@ final class BackupCreateCommand extends TallyCommand {
     public Integer call() throws Exception {
         check(follows || interval == null && !pages.isGiven(), "--interval and --metrics need --follow");
         AttachmentSources attached = attached();
-        try (MetricsPages open = pages.needs(to).open();
+        try (MarkCourier marks = courier();
+                MetricsPages open = pages.needs(to).open();
                 BackupSources sources = sources(attached.seal());
                 RetentionOptions purges = retention;
                 BackupWriter writer = follows
@@ -157,8 +158,10 @@ final class BackupCreateCommand extends TallyCommand {
                 purges.stop();
                 job.stop();
             };
+            marks.follow(stop);
             return untilCtrlC(stop, STOP_TIMEOUT, () -> {
                 run(job, open);
+                marks.checkNotRetired();
                 sum(job.status(), progress);
                 if (!follows && writer.backup() != null) {
                     purges.purge(writer.backup(), progress, line -> say("%s", line));
@@ -166,6 +169,22 @@ final class BackupCreateCommand extends TallyCommand {
                 return follows || writer.problems().isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
             });
         }
+    }
+
+    /** A retired site must not even take the backup's lock, which the new site needs. */
+    private MarkCourier courier() {
+        ShardFile.Entry named = named();
+        MarkCourier courier = new MarkCourier(
+                to,
+                named == null
+                        ? List.of()
+                        : named.cluster() == null
+                                ? named.members()
+                                : LocalCluster.open(named.cluster()).members(),
+                this::warn);
+        courier.deliver();
+        courier.checkNotRetired();
+        return courier;
     }
 
     private void run(BackupJob job, MetricsPages open) throws IOException, InterruptedException {

@@ -121,6 +121,13 @@ public final class ClusterRestore {
             }
         }
         findKeys(keptKeys);
+        plan.takeover.check(
+                nodeFolders(),
+                List.of(),
+                Stream.of(KeptKeys.NODES_KEY, LocalCluster.DEVELOPMENT_KEY)
+                        .filter(name -> plan.options.takesOver && keys.containsKey(name))
+                        .map(name -> SigningKey.parse(new String(keys.get(name), StandardCharsets.US_ASCII)))
+                        .toList());
         if (settings.isEmpty()) {
             chooseSettings(wanted);
         } else {
@@ -328,7 +335,7 @@ public final class ClusterRestore {
         attachments.restoreTokens(root.resolve(SettingFiles.GATEWAY));
         LocalCluster cluster =
                 LocalCluster.prepare(LocalClusterConfig.builder(folder).build());
-        Restore.run(cluster.nodes().stream().map(LocalNode::config).toList(), plan.span, isShard(), plan.progress);
+        plan.takeover.restore(cluster.nodes().stream().map(LocalNode::config).toList(), isShard());
     }
 
     /** A bootstrap key that is not at hand now may still be in use elsewhere, so it stays valid. */

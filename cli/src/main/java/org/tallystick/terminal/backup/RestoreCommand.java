@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.tallystick.archive.backup.Backup;
-import org.tallystick.archive.restore.Restore;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Member;
@@ -41,13 +41,13 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:restored",
-            "1:the backup is damaged or of another exchange, a folder holds data, the settings are weaker, or the disk is too small",
+            "1:the backup is damaged or of another exchange, a folder holds data, the old site is running, the settings are weaker, or the disk is too small",
             "2:usage error"
         },
         footer = {
             "  tally backup restore --from target/backup --cluster target/c3",
             "  tally backup restore --from target/backup --cluster target/c3 --to-event 52000 --dry-run",
-            "  tally backup restore --from /mnt/backup --node node.properties --keep 200G"
+            "  tally backup restore --from /mnt/backup --node node.properties --keep 200G --take-over"
         })
 final class RestoreCommand extends TallyCommand {
     @Mixin
@@ -182,6 +182,7 @@ final class RestoreCommand extends TallyCommand {
         if (restore.isShard()) {
             next.add(RestorePlan.reconcileAdvice(isInShards ? "--cluster " + root : "--shard-file FILE"));
         }
+        next.addAll(options.openAdvice(isVenue ? "venue" : "cluster", "--dir " + root));
         if (!isVenue && plan.saved.files.containsKey(VenueFolder.FILE)) {
             next.add("this is the backup of a venue: 'tally venue restore' also brings back its other parts");
         }
@@ -202,14 +203,19 @@ final class RestoreCommand extends TallyCommand {
                         Integer.toString(access.rates().max()),
                         SavedSettings.SET + NodeSettings.Key.SHARED_MESSAGE_RATE.text,
                         Integer.toString(access.rates().shared())));
+        plan.takeover.check(
+                List.of(node.folder()),
+                node.members(),
+                Stream.ofNullable(access.nodeKey()).toList());
         if (!options.isDryRun) {
-            Restore.run(List.of(node), plan.span, plan.isShard(), plan.progress);
+            plan.takeover.restore(List.of(node), plan.isShard());
         }
         List<String> next = new ArrayList<>(
                 List.of("next: restore every other member in the same way, and only then start the nodes"));
         if (plan.isShard()) {
             next.add(RestorePlan.reconcileAdvice("--shard-file FILE"));
         }
+        next.addAll(options.openAdvice("cluster", "--members MEMBERS --key admin.key"));
         if (!plan.backup.attachments().seals().isEmpty()) {
             next.add(
                     "if the seal's directory is lost too, get it with 'tally backup extract' before the sealer starts");

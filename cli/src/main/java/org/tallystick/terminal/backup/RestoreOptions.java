@@ -10,6 +10,8 @@ import org.tallystick.archive.purge.KeptPart;
 import org.tallystick.archive.replay.ReplayPlan;
 import org.tallystick.archive.restore.RecordSpan;
 import org.tallystick.archive.source.JobProgress;
+import org.tallystick.codecs.keys.SigningKey;
+import org.tallystick.node.Member;
 import org.tallystick.terminal.console.EngineTimeConverter;
 import org.tallystick.terminal.console.SharedOptions;
 import picocli.CommandLine.Option;
@@ -60,7 +62,60 @@ public final class RestoreOptions extends SharedOptions {
     @Option(names = "--dry-run", description = "Verify, and say what would be restored and lost. Write nothing.")
     public boolean isDryRun;
 
+    @Option(
+            names = "--take-over",
+            description =
+                    "After the loss of a site: start closed, until the command 'open', and retire the old site forever.")
+    public boolean takesOver;
+
+    @Option(names = "--drill", description = "With --take-over: practise. It starts closed, and retires nobody.")
+    public boolean isDrill;
+
+    @Option(names = "--force", description = "With --take-over: even if the old site is running, and has a leader.")
+    boolean isForced;
+
+    @Option(
+            names = "--sign-with",
+            paramLabel = "FILE",
+            description = "With --take-over: an operator's admin key, if the old site's own keys are lost.")
+    Path signWith;
+
+    @Option(
+            names = "--old-members",
+            paramLabel = "HOST:PORT,...",
+            description = "With --take-over: addresses of the old site besides those in the backup.")
+    private String moreOldMembers;
+
+    /** Whether the old site is to be retired. */
+    boolean fences() {
+        return takesOver && !isDrill;
+    }
+
+    List<Member> oldMembers() {
+        return moreOldMembers == null ? List.of() : Member.parse(moreOldMembers);
+    }
+
+    /** The last step of a takeover; the arguments follow the command. */
+    public List<String> openAdvice(String group, String arguments) {
+        return takesOver
+                ? List.of(
+                        "then: repeat the lost revocations and payments, withdrawals with --repeat",
+                        "last: tally " + group + " open " + arguments)
+                : List.of();
+    }
+
     public void checkUsage() {
+        check(takesOver || !isDrill, "--drill needs --take-over");
+        check(
+                fences() || !isForced && signWith == null && moreOldMembers == null,
+                "--force, --sign-with and --old-members need --take-over, without --drill");
+        check(
+                checked("--old-members: ", this::oldMembers).stream()
+                        .allMatch(old -> old.host().matches("[!-~]{1,253}")),
+                "--old-members: expected host names or addresses");
+        if (signWith != null) {
+            checked("--sign-with: ", () -> SigningKey.read(signWith));
+        }
         check(toEvent == null || toTimeNs == null, "--to-event and --to-time: give only one of them");
         check(toEvent == null || toEvent > 0, "--to-event " + toEvent + ": expected 1 or more");
         check(keys == null || Files.isDirectory(keys), "--keys " + keys + " is not a directory");

@@ -28,6 +28,7 @@ public final class RestorePlan {
 
     final RestoreOptions options;
     final JobProgress progress;
+    final Takeover takeover;
 
     /** Lines of the report about settings, keys and seal. */
     final List<String> notes = new ArrayList<>();
@@ -43,6 +44,7 @@ public final class RestorePlan {
         span = options.span(backup, progress);
         saved = new SavedSettings(backup);
         shard = span.shard();
+        takeover = new Takeover(this);
         records.add(LostEvents.of(backup, span, progress));
     }
 
@@ -51,6 +53,11 @@ public final class RestorePlan {
         try (NodeSource record = Backup.orNode(folder)) {
             records.add(LostEvents.of(record, span, progress));
         }
+    }
+
+    /** A takeover also marks this backup, which the old site may write to. */
+    public void alsoMark(Path other) {
+        takeover.alsoMark(other);
     }
 
     boolean isShard() {

@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
             ResizeCommands.Resize.class,
             ClusterCommands.Snapshot.class,
             ClusterUpgradeCommand.class,
+            OpenCommand.class,
             ClusterViewCommands.Logs.class,
             ReseedCommand.class,
             PurgeCommand.class,
@@ -27,7 +28,7 @@ import picocli.CommandLine.Command;
         description = {
             "Runs a cluster on this machine, each node a process of its own.",
             "All of it is in one folder: the settings of the cluster, and for each node its settings, data and log.",
-            "genesis, status, snapshot, upgrade, reseed, purge and verify also work on any cluster, by --members."
+            "genesis, status, snapshot, upgrade, open, reseed, purge and verify also work on any cluster, by --members."
         },
         footerHeading = "%nExample:%n",
         footer = {

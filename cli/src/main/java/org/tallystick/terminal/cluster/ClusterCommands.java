@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.Durability;
 import org.tallystick.node.NodeSettings;
@@ -211,6 +212,7 @@ final class ClusterCommands {
             if (cluster.holdsMoney()) {
                 warn(StatusReader.MONEY_HELD);
             }
+            Stream.ofNullable(StatusReader.warningOf(cluster.siteState())).forEach(this::warn);
             return ExitCodes.DONE;
         }
 

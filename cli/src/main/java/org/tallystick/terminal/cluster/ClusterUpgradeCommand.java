@@ -1,37 +1,22 @@
 package org.tallystick.terminal.cluster;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
-import org.tallystick.client.ConnectionListener;
-import org.tallystick.client.EventHandler;
-import org.tallystick.client.EventStreamConfig;
-import org.tallystick.client.EventStreamReader;
-import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.ExchangeConnection;
-import org.tallystick.client.access.ClientKey;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
-import org.tallystick.codecs.events.GenesisAppliedDecoder;
-import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.NodeStatus;
-import org.tallystick.node.status.RemoteCluster;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.NamedMembers;
-import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.desk.TerminalSession;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** {@code tally cluster upgrade}: lets a running exchange take the newest rules of this build. */
 @Command(
@@ -54,10 +39,8 @@ import picocli.CommandLine.Option;
             "  tally cluster upgrade --dir target/c3",
             "  tally cluster upgrade --members ex0:20000,ex1:20000,ex2:20000"
         })
-final class ClusterUpgradeCommand extends TallyCommand implements ConnectionListener {
+final class ClusterUpgradeCommand extends OperatorCall {
     private static final int VERSION = MessageLimits.MAX_RULES_VERSION;
-    private static final long ASK_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
-
     private static final String OPEN_POSITIONS = """
             Open positions in derivatives were settled at their marks. Accounts without
             cover lost orders or were liquidated, and any position of the liquidation account was traded
@@ -69,31 +52,6 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
               tally money liquidation-fee SYMBOL default
               tally money funding-terms SYMBOL --every 8h""";
 
-    @Option(
-            names = "--dir",
-            paramLabel = "DIR",
-            description = "Folder of a cluster on this machine, whose development key is the default key;"
-                    + " default: TALLY_CLUSTER.")
-    private Path dir;
-
-    @Mixin
-    private MembersOptions members;
-
-    @Option(
-            names = "--operator",
-            paramLabel = "NAME",
-            description = "A participant with the role operator; default: the one that the genesis names.")
-    private String operator;
-
-    @Option(
-            names = "--timeout",
-            paramLabel = "SECONDS",
-            description = "How long to wait for the cluster, at each step; default: ${DEFAULT-VALUE}.")
-    private int timeout = 15;
-
-    @Mixin
-    private LocalShardOption shard;
-
     /** The last answer: {@code NONE} where the rules were taken, null before the first. */
     private RejectReason answer;
 
@@ -104,25 +62,16 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
     private NodeStatus before;
 
     @Override
-    public Integer call() {
-        check(timeout > 0, "--timeout " + timeout + ": expected 1 or more");
-        check(
-                operator == null || operator.matches("[!-~]{1," + MessageLimits.MAX_NAME_LENGTH + "}"),
-                "--operator '" + operator + "': no participant can have this name");
-        String named = operator;
-        return LocalShardOption.each(members.clusters(dir, shard), out(), err(), cluster -> {
-            // The genesis of each shard names its own.
-            operator = named;
-            silent = List.of();
-            before = null;
-            answer = cluster.cluster() == null
-                    ? answerFrom(members.open(cluster))
-                    : answerFrom(LocalCluster.open(cluster.cluster()).glance(), true);
-            if (answer == null) {
-                ask(cluster);
-            }
-            return tell();
-        });
+    int run(ShardFile.Entry cluster) {
+        silent = List.of();
+        before = null;
+        answer = cluster.cluster() == null
+                ? answerFrom(members.open(cluster))
+                : answerFrom(LocalCluster.open(cluster.cluster()).glance(), true);
+        if (answer == null) {
+            ask(cluster);
+        }
+        return tell();
     }
 
     /** A member that tells no status may still be ready, behind a firewall. Then only the exchange knows. */
@@ -134,13 +83,6 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
                 .map(NodeStatus::id)
                 .toList();
         return status.nodes().stream().allMatch(NodeStatus::isRunning) ? answerFrom(status, false) : null;
-    }
-
-    /** The members know the operator of the genesis even after its event was purged. */
-    private void learnOperator(RemoteCluster asked) {
-        if (operator == null) {
-            operator = asked.identity().map(RemoteCluster.Identity::operator).orElse(null);
-        }
     }
 
     private int tell() {
@@ -187,28 +129,9 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
         return isEmpty ? RejectReason.NO_GENESIS : null;
     }
 
-    private void ask(ShardFile.Entry cluster) {
-        RemoteExchange.Builder way = cluster.way();
-        ClientKey key = members.key();
-        try (RemoteExchange exchange = (key == null ? way : way.key(key)).open()) {
-            if (operator == null && cluster.cluster() != null) {
-                RemoteCluster nodes = new RemoteCluster(
-                        LocalCluster.open(cluster.cluster()).members(),
-                        exchange.connectionConfig("").key());
-                nodes.look();
-                learnOperator(nodes);
-            }
-            if (operator == null) {
-                findOperator(exchange.eventStreamConfig(), exchange.idleStrategy());
-            }
-            try (ExchangeConnection connection = ExchangeConnection.open(exchange.connectionConfig(operator), this)) {
-                repeatRequest(connection, exchange.idleStrategy());
-            }
-        }
-    }
-
     /** A request is lost with its leader, and a node that has just started needs a moment to state what it knows. */
-    private void repeatRequest(ExchangeConnection connection, IdleStrategy idle) {
+    @Override
+    void repeatRequest(ExchangeConnection connection, IdleStrategy idle) {
         long beganNs = System.nanoTime();
         long askedNs = beganNs - ASK_AGAIN_NS;
         while ((answer == null || answer == RejectReason.MEMBERS_NOT_READY) && hasTime(beganNs)) {
@@ -224,33 +147,6 @@ final class ClusterUpgradeCommand extends TallyCommand implements ConnectionList
                 throw connection.refusal();
             }
         }
-    }
-
-    private void findOperator(EventStreamConfig config, IdleStrategy idle) {
-        EventHandler genesis = (seq, topic, templateId, buffer, offset, length) -> {
-            if (templateId == GenesisAppliedDecoder.TEMPLATE_ID) {
-                operator = new GenesisAppliedDecoder()
-                        .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
-                        .operator();
-            }
-        };
-        long beganNs = System.nanoTime();
-        try (EventStreamReader reader = new EventStreamReader(config, genesis)) {
-            while (operator == null && hasTime(beganNs)) {
-                idle.idle(reader.poll());
-            }
-        } catch (EventsPurgedException e) {
-            throw new IllegalStateException("no node has the genesis any more: name an operator with --operator", e);
-        }
-        if (operator == null) {
-            throw new IllegalStateException(
-                    "no genesis was read within " + timeout + " s: the nodes' archives cannot be"
-                            + " reached, or the exchange is empty. With --operator it is not needed");
-        }
-    }
-
-    private boolean hasTime(long beganNs) {
-        return System.nanoTime() - beganNs < TimeUnit.SECONDS.toNanos(timeout);
     }
 
     private String refusal() {

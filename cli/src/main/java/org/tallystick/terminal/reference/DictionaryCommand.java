@@ -40,6 +40,9 @@ public final class DictionaryCommand extends DeskCommand {
     /** Null unless it takes a final price. */
     private OptionSpec confirmation;
 
+    /** Null unless it pays out. */
+    private OptionSpec repetition;
+
     private DictionaryCommand(CommandDefinition definition) {
         this.definition = definition;
     }
@@ -110,6 +113,16 @@ public final class DictionaryCommand extends DeskCommand {
                     .build();
             spec.add(confirmation);
         }
+        if (OperatorRequest.paysOut(definition)) {
+            repetition = OptionSpec.builder("--repeat")
+                    .order(BEFORE_OTHER_OPTIONS)
+                    .type(boolean.class)
+                    .initialValue(false)
+                    .description(
+                            "The money has already been paid, and a takeover lost the booking. A closed exchange takes no other.")
+                    .build();
+            spec.add(repetition);
+        }
         return spec;
     }
 
@@ -161,6 +174,9 @@ public final class DictionaryCommand extends DeskCommand {
     protected int run() {
         OperatorRequest request = new OperatorRequest(definition);
         arguments.forEach((parameter, argument) -> request.set(parameter, argument.getValue()));
+        if (repetition != null && repetition.<Boolean>getValue()) {
+            request.repeatLost();
+        }
         if (confirmation != null && confirmation.<Boolean>getValue()) {
             request.sendConfirmed(desk(), "Nothing was changed.");
         } else {

@@ -1,5 +1,6 @@
 package org.tallystick.terminal.reference;
 
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.protection.Owner;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.DataDictionary;
@@ -48,6 +50,7 @@ public final class OperatorRequest {
     private boolean isRepeated;
     private Duration maxDelay;
     private boolean isGivenUp;
+    private boolean repeatsLost;
 
     OperatorRequest(CommandDefinition definition) {
         command = new OperatorCommand(definition);
@@ -151,6 +154,13 @@ public final class OperatorRequest {
     }
 
     private long write(ExchangeSession session, long beganNs) {
+        if (repeatsLost) {
+            return session.once(
+                    MessageLimits.REPEATED_PAYMENT_KEY,
+                    new SecureRandom().nextLong(),
+                    0,
+                    () -> session.command(command));
+        }
         if (maxDelay == null) {
             return session.command(command);
         }
@@ -163,6 +173,16 @@ public final class OperatorRequest {
         long clientSeq = session.command(command);
         session.giveUpAfter(clientSeq, left);
         return clientSeq;
+    }
+
+    static boolean paysOut(CommandDefinition definition) {
+        return Set.of("WithdrawalRequest", "PayoutRequest")
+                .contains(definition.message().name());
+    }
+
+    /** It books a payment that a takeover has lost. */
+    void repeatLost() {
+        repeatsLost = true;
     }
 
     static boolean takesFinalPrice(CommandDefinition definition) {
@@ -253,7 +273,11 @@ public final class OperatorRequest {
         }
     }
 
-    private static CommandFailure withAdvice(CommandFailure failure) {
+    private CommandFailure withAdvice(CommandFailure failure) {
+        if (failure.is(RejectReason.SITE_CLOSED) && paysOut(command.definition())) {
+            return failure.saying(
+                    failure.getMessage() + "\nIf the old site has already paid this, book it with --repeat.");
+        }
         return failure.is(RejectReason.LOSS_UNPAID)
                 ? failure.saying(
                         failure.getMessage()

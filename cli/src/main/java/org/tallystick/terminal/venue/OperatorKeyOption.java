@@ -19,6 +19,10 @@ final class OperatorKeyOption extends SharedOptions {
 
     /** Connects only when it is first used. */
     OperatorDesk desk(CommandTree commands, Path folder) {
+        return new OperatorDesk(commands, folder, file(folder));
+    }
+
+    Path file(Path folder) {
         for (String variable : List.of("TALLY_SHARD", "TALLY_AS")) {
             check(
                     System.getenv().getOrDefault(variable, "").isEmpty(),
@@ -26,7 +30,6 @@ final class OperatorKeyOption extends SharedOptions {
         }
         String named = key == null ? System.getenv().getOrDefault("TALLY_KEY", "") : key.toString();
         check(named.isEmpty() || Files.isReadable(Path.of(named)), named + ": the key cannot be read");
-        return new OperatorDesk(
-                commands, folder, named.isEmpty() ? folder.resolve(LocalCluster.DEVELOPMENT_KEY) : Path.of(named));
+        return named.isEmpty() ? folder.resolve(LocalCluster.DEVELOPMENT_KEY) : Path.of(named);
     }
 }

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
@@ -239,6 +240,16 @@ final class Venue {
         return Optional.of(folder(shard))
                 .filter(home -> Files.exists(home.resolve(CLUSTER_FILE)))
                 .map(LocalCluster::open);
+    }
+
+    /** That of the shard that is furthest from open, as far as the shards have leaders. */
+    SiteState siteState() {
+        return IntStream.range(0, file.shards)
+                .mapToObj(this::cluster)
+                .flatMap(Optional::stream)
+                .map(LocalCluster::siteState)
+                .max(Comparator.naturalOrder())
+                .orElse(SiteState.OPEN);
     }
 
     /** What the cluster was last started with; nothing before its first start. */

@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
             VenueStatusCommand.class,
             VenueDownCommand.class,
             VenueRestoreCommand.class,
+            VenueOpenCommand.class,
             VenueUnitsCommand.class,
             VenueTargetsCommand.class
         })

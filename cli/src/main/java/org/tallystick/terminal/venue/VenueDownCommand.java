@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.node.driver.SharedMemory;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.Waiting;
@@ -66,12 +67,14 @@ final class VenueDownCommand extends VenueJob {
         PartProcess.stop(byWriting.get(true), this::report);
         awaitReaders(venue, parts);
         PartProcess.stop(byWriting.get(false), this::report);
+        // The backup then belongs to the new site.
+        boolean isRetired = venue.siteState() == SiteState.RETIRED;
         Set<Integer> stopped = stopNodes(venue, parts);
         SharedMemory.removeOrphans();
         int exitCode = ExitCodes.DONE;
         if (isWhole) {
             for (Part backup : venue.parts(PartKind.BACKUP)) {
-                if (stopped.contains(backup.shard()) && !backUp(venue, backup)) {
+                if (!isRetired && stopped.contains(backup.shard()) && !backUp(venue, backup)) {
                     exitCode = ExitCodes.FAILED;
                 }
             }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.node.local.Waiting;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
@@ -72,6 +73,19 @@ abstract class VenueJob extends TallyCommand {
     /** Another venue command for the same directory, in quotes. */
     final String command(String name) {
         return "'tally venue " + name + (dir == null ? "" : " --dir " + Wording.quoted(dir.toString())) + "'";
+    }
+
+    /** What an operator must know about a venue that is not open; else null. */
+    final String adviceOn(SiteState site) {
+        return switch (site) {
+            case RETIRED ->
+                "The venue is retired: another site has taken over. It can only be read. " + command("lost")
+                        + " lists what the new site lacks.";
+            case OPEN -> null;
+            default ->
+                "The market is closed after a takeover. Repeat the lost revocations and payments, then run "
+                        + command("open") + ".";
+        };
     }
 
     final Venue read() throws IOException {

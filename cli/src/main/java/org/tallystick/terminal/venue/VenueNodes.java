@@ -1,6 +1,8 @@
 package org.tallystick.terminal.venue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.function.Consumer;
+import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.node.Durability;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Threading;
@@ -20,6 +24,8 @@ import org.tallystick.node.local.LocalClusterException;
 import org.tallystick.node.local.LocalShards;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.local.Waiting;
+import org.tallystick.node.status.TakeoverWatch;
+import org.tallystick.terminal.backup.MarkCourier;
 import org.tallystick.terminal.console.VenueFolder;
 import org.tallystick.terminal.desk.Wording;
 
@@ -44,6 +50,38 @@ record VenueNodes(Venue venue, Duration timeout, Consumer<String> say) {
         } else {
             LocalCluster.prepare(configs.get(venue.folder));
         }
+        for (int shard = 0; shard < venue.file.shards; shard++) {
+            noteBackup(shard);
+        }
+    }
+
+    /** The nodes look there for the mark of a takeover. Unlike a setting, it can change while they run. */
+    private void noteBackup(int shard) throws IOException {
+        Path note = venue.folder(shard).resolve(TakeoverWatch.BACKUP_NOTE);
+        if (venue.file.backup == null) {
+            Files.deleteIfExists(note);
+        } else {
+            Path backup = venue.backup(shard);
+            AtomicFile.ownerOnly(note)
+                    .forced()
+                    .write((backup.startsWith(venue.folder)
+                                    ? venue.folder(shard).relativize(backup)
+                                    : backup)
+                            .toString()
+                            .getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Whether another site has taken over a shard. Marks that do not count get a warning. */
+    boolean isRetired(Consumer<String> warnings) {
+        boolean isRetired = venue.siteState() == SiteState.RETIRED;
+        for (Part backup : venue.parts(PartKind.BACKUP)) {
+            try (MarkCourier marks =
+                    new MarkCourier(venue.backup(backup.shard()), venue.members(backup.shard()), warnings)) {
+                isRetired |= marks.deliver();
+            }
+        }
+        return isRetired;
     }
 
     private LocalClusterConfig config(int shard) throws IOException {

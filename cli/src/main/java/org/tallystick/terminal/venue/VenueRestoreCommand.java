@@ -42,11 +42,11 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:restored; 'tally venue up' comes next",
-            "1:the backup is damaged or of another exchange, no shard is lost, or the settings are weaker",
+            "1:the backup is damaged or of another exchange, no shard is lost, the old site is running, or the settings are weaker",
             "2:usage error"
         },
         footer = {
-            "  tally venue restore --from /mnt/backup --keys /mnt/safe/keys",
+            "  tally venue restore --take-over --from /mnt/backup --keys /mnt/safe/keys",
             "  tally venue restore --from /mnt/backup --dir copy --set ports=21000 --set http=8081 --set fix=off"
         })
 final class VenueRestoreCommand extends VenueJob {
@@ -98,6 +98,7 @@ final class VenueRestoreCommand extends VenueJob {
             if (venue.isSharded()) {
                 report(RestorePlan.reconcileAdvice("--cluster " + dir));
             }
+            sayAll(options.openAdvice("venue", "--dir " + dir));
         }
         return ExitCodes.DONE;
     }
@@ -153,7 +154,7 @@ final class VenueRestoreCommand extends VenueJob {
                 text == null ? ConfFile.read(file) : new ConfFile(file, new String(text, StandardCharsets.UTF_8));
         ConfFile conf = Files.exists(file) ? ConfFile.read(file) : before;
         venue = new Venue(folder, conf);
-        if (Files.notExists(file) && saved.existsBeside(venue.folder(newest.shard))) {
+        if (Files.notExists(file) && (options.isDrill || saved.existsBeside(venue.folder(newest.shard)))) {
             // A copy must not write to the backup or the store of the original.
             conf = venue.file.backup == null ? conf : conf.with(BACKUP, BACKUP);
             conf = venue.file.export == null ? conf : conf.with("export", "duckdb:export.duckdb");
@@ -214,6 +215,9 @@ final class VenueRestoreCommand extends VenueJob {
             wanted.put(SavedSettings.THREADING, venue.file.threading);
         }
         venue.nodeSettings().forEach((key, value) -> wanted.put(SavedSettings.SET + key, value));
+        if (venue.file.backup != null && !isOwnBackup(plan)) {
+            plan.alsoMark(venue.backup(plan.shard));
+        }
         restore.check(wanted, keys);
         plan.checkNotWeaker(venue.folder.resolve(VenueFolder.FILE), wanted);
         if (hasOtherBackup(plan)) {

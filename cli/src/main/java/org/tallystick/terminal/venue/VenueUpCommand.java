@@ -20,6 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.tallystick.client.relay.TransferAudit;
 import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.DetachedJvm;
 import org.tallystick.node.local.LocalCluster;
@@ -40,7 +41,7 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:every part is ready",
-            "1:a part is not; the end of its log is shown",
+            "1:a part is not, and the end of its log is shown; or another site has taken over",
             "2:the file is wrong, or a port is taken; nothing was changed"
         },
         footer = {"  tally venue up", "  tally venue up --restart http"})
@@ -141,6 +142,10 @@ final class VenueUpCommand extends VenueJob {
         for (int shard = 0; shard < venue.file.shards; shard++) {
             Files.writeString(venue.folder(shard).resolve(Venue.BEGUN), "");
         }
+        if (nodes.isRetired(this::warn)) {
+            warn(adviceOn(SiteState.RETIRED));
+            return ExitCodes.FAILED;
+        }
         PartProcess.stop(running.stream().filter(this::isRemoved).toList(), this::report);
         due.addAll(setUp(desk));
         continueBackups();
@@ -161,6 +166,7 @@ final class VenueUpCommand extends VenueJob {
                 warn(TransferAudit.holdOf(shard));
             }
         }
+        Stream.ofNullable(adviceOn(venue.siteState())).forEach(this::report);
         return ExitCodes.DONE;
     }
 

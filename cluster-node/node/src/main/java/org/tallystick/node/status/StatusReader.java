@@ -170,11 +170,16 @@ public record StatusReader(int id, CounterValues counters) {
     }
 
     private String notOpen() {
-        return switch (siteState()) {
+        return isFenced() ? "takes no commands, because it has found the mark of a takeover" : warningOf(siteState());
+    }
+
+    /** Null for an open site. */
+    public static String warningOf(SiteState site) {
+        return switch (site) {
             case RETIRED -> "retired: another site has taken over. See 'tally cluster lost'";
             case CLOSED -> "closed after a takeover, until 'tally venue open' or 'tally cluster open'";
             case OPENING -> "opening: it is cancelling the restored orders";
-            default -> isFenced() ? "takes no commands, because it has found the mark of a takeover" : null;
+            default -> null;
         };
     }
 

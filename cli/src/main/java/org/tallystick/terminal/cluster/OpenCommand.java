@@ -1,0 +1,119 @@
+package org.tallystick.terminal.cluster;
+
+import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.ExchangeConnection;
+import org.tallystick.codecs.entry.MessageRejectDecoder;
+import org.tallystick.codecs.entry.OpenAckDecoder;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.SiteState;
+import org.tallystick.embedded.ShardFile;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.status.StatusReader;
+import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.NamedMembers;
+import org.tallystick.terminal.desk.Wording;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code tally cluster open}. */
+@Command(
+        name = "open",
+        description = {
+            "Opens the market after a takeover, and cancels the restored orders.",
+            "First repeat the revocations and payments that were lost. It needs an operator's key with admin."
+        },
+        exitCodeList = {
+            "0:it is open, now or already",
+            "1:it is retired, rejected the key, or did not answer",
+            "2:usage error"
+        },
+        footer = {
+            "  tally cluster open --dir target/c3",
+            "  tally cluster open --members a:9000,b:9000,c:9000 --key admin.key --keep-orders"
+        })
+final class OpenCommand extends OperatorCall {
+    @Option(
+            names = "--keep-orders",
+            description = "Keep the restored orders, which their owners may have cancelled since.")
+    private boolean keepsOrders;
+
+    /** {@code NONE} once it is open; null before the final answer. */
+    private RejectReason answer;
+
+    /** As of the first answer; negative if it was open. */
+    private long restoredOrders;
+
+    private long heardNs;
+
+    @Override
+    int run(ShardFile.Entry cluster) {
+        answer = null;
+        restoredOrders = -1;
+        if (cluster.cluster() == null) {
+            NamedMembers named = members.open(cluster);
+            named.look();
+            learnOperator(named.cluster());
+        } else if (!LocalCluster.open(cluster.cluster()).isAnyRunning()) {
+            throw new IllegalStateException("not opened: no node of " + cluster.cluster() + " is running");
+        }
+        ask(cluster);
+        if (answer != RejectReason.NONE) {
+            throw new IllegalStateException(failure());
+        }
+        if (restoredOrders < 0) {
+            say("the market is open already; nothing was changed");
+        } else {
+            say(
+                    "the market is open; %s %s",
+                    Wording.count(restoredOrders, "restored order"), keepsOrders ? "kept" : "cancelled");
+        }
+        if (cluster.cluster() != null && LocalCluster.open(cluster.cluster()).holdsMoney()) {
+            say("%s", StatusReader.MONEY_HELD);
+        }
+        return ExitCodes.DONE;
+    }
+
+    private String failure() {
+        if (answer == null) {
+            return "no answer within " + timeout + " s: does the cluster have a leader? The command is safe to repeat";
+        }
+        String why = switch (answer) {
+            case SITE_RETIRED -> "another site has taken over, and this one never opens again";
+            case WORK_PENDING -> "an earlier request is cancelling the restored orders, so they cannot be kept";
+            case NOT_AUTHORIZED, MISSING_ROLE -> "it needs an operator's key with the role admin";
+            default -> "the exchange rejected it";
+        };
+        return "not opened: " + why + " (" + answer + ")";
+    }
+
+    @Override
+    void repeatRequest(ExchangeConnection connection, IdleStrategy idle) {
+        heardNs = System.nanoTime();
+        long askedNs = heardNs - ASK_AGAIN_NS;
+        while (answer == null && hasTime(heardNs)) {
+            if (System.nanoTime() - askedNs >= ASK_AGAIN_NS && connection.sendOpenRequest(keepsOrders) > 0) {
+                askedNs = System.nanoTime();
+            }
+            idle.idle(connection.poll());
+            if (connection.refusal() != null) {
+                throw connection.refusal();
+            }
+        }
+    }
+
+    @Override
+    public void onOpenAck(OpenAckDecoder ack) {
+        heardNs = System.nanoTime();
+        restoredOrders = Math.max(restoredOrders, ack.restoredOrders());
+        if (ack.siteState() == SiteState.OPEN) {
+            answer = RejectReason.NONE;
+        } else {
+            say("cancelling: %s left", Wording.count(ack.restoredOrders(), "order"));
+        }
+    }
+
+    @Override
+    public void onConnectionMessageReject(MessageRejectDecoder reject) {
+        answer = reject.reason() == RejectReason.NOT_ALLOWED_IN_PHASE ? RejectReason.NONE : reject.reason();
+    }
+}
