@@ -54,6 +54,9 @@ public final class SavedSettings {
         files = backup.attachments().settings();
         cluster = parse(SettingFiles.CLUSTER);
         StoredThreading.decode(cluster);
+        // The restored cluster may have other members, at other sites.
+        cluster.remove(SET + NodeSettings.Key.SITE.text);
+        cluster.remove(SET + NodeSettings.Key.PREFERRED_SITE.text);
         Map<String, String> node = parse(Attachments.NODE_FILE);
         Map<String, String> place = parse(SettingFiles.PLACE);
         directory = place.isEmpty() ? null : Path.of(place.get(SettingFiles.DIRECTORY));

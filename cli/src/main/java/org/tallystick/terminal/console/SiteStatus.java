@@ -83,10 +83,8 @@ public final class SiteStatus {
     }
 
     private Optional<String> misplacement(String preferred) {
-        if (!sites.containsKey(preferred)) {
-            boolean areAllKnown = status.nodes().stream().allMatch(SiteStatus::isKnown);
-            return Optional.of("no member " + (areAllKnown ? "" : "that reports its site ")
-                    + "is at the preferred site " + preferred);
+        if (!sites.containsKey(preferred) && status.nodes().stream().allMatch(SiteStatus::isKnown)) {
+            return Optional.of("no member is at the preferred site " + preferred);
         }
         return status.leader()
                 .filter(leader -> !leader.site().name().equals(preferred))

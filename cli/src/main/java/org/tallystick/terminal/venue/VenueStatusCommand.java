@@ -11,6 +11,7 @@ import org.tallystick.archive.internal.TextTable;
 import org.tallystick.terminal.console.CatchUpStatus;
 import org.tallystick.terminal.console.ClockStatus;
 import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.SiteStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -64,6 +65,9 @@ final class VenueStatusCommand extends VenueJob {
             for (int shard = 0; shard < venue.file.shards; shard++) {
                 String name = venue.isSharded() ? "shard " + shard + " " : "";
                 watch.cluster(shard).flatMap(ClockStatus::line).ifPresent(line -> say("%s%s", name, line));
+                watch.cluster(shard)
+                        .map(SiteStatus::new)
+                        .ifPresent(sites -> sites.lines().forEach(line -> say("%s%s", name, line)));
             }
             say("The venue is %s%s.", state, isDown || troubled.isEmpty() ? "" : ": " + String.join(", ", troubled));
         }
@@ -103,6 +107,7 @@ final class VenueStatusCommand extends VenueJob {
                         .map(cluster -> cluster.nodes().get(part.index()))
                         .ifPresent(node -> {
                             ClockStatus.put(row, node.clocks());
+                            SiteStatus.put(row, node.site());
                             CatchUpStatus.put(row, node);
                         });
             }

@@ -26,7 +26,7 @@ class SiteStatusTest {
                 "a/ / /|no site is named for nodes 1, 2",
                 "a/x b/x c/x|no member is at the preferred site x",
                 "/x /x /x|no member is at the preferred site x",
-                "a/b ? c/b|no member that reports its site is at the preferred site b",
+                "a/b ? c/b|the leader, node 0, is not at the preferred site b: it waits",
                 "a/b b/b c/b|the leader, node 0, is not at the preferred site b: it waits",
                 "a/b b/b c/|the members disagree on the preferred site, so no leader hands over: none on node 2; b on nodes 0, 1"
             })

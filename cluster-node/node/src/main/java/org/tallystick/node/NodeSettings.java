@@ -289,9 +289,10 @@ public final class NodeSettings {
                         .map(name -> siteName(name.strip()))
                         .toList());
         int index = sites.size() == 1 ? 0 : intOf(Key.MEMBER_ID, 0, 0, NodeConfig.MAX_MEMBERS - 1);
-        if (index >= sites.size()) {
+        int members = of(Key.MEMBERS, List.<Member>of(), Member::parse).size();
+        if (sites.size() > 1 && sites.size() < Math.max(members, index + 1)) {
             throw new IllegalArgumentException(sources.get(Key.SITE) + ": site=" + values.get(Key.SITE)
-                    + " names no site for member " + index + ", expected one name, or one for each member");
+                    + " names no site for member " + sites.size() + ", expected one name, or one for each member");
         }
         return new Placement(sites.get(index), of(Key.PREFERRED_SITE, "", NodeSettings::siteName));
     }

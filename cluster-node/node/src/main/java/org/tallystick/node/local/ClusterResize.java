@@ -137,6 +137,11 @@ public final class ClusterResize {
     }
 
     private Plan begin(Plan plan) throws IOException {
+        String sites = ClusterFile.read(folder).settings().getOrDefault(NodeSettings.Key.SITE.text, "");
+        if (sites.contains(",") && sites.split(",").length < plan.to) {
+            throw new LocalClusterException("site=" + sites + " has too few names for " + plan.to
+                    + " nodes. Add the others with 'tally cluster start --set site=...'. Nothing was changed");
+        }
         for (LocalNode node : nodes(plan.from, plan.to)) {
             if (!PortBlock.isFree(node.member().basePort(), Member.PORTS)) {
                 throw new LocalClusterException("node " + node.id() + " needs the " + Member.PORTS + " ports from "
