@@ -388,6 +388,10 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "No node can be read, or the backup cannot be written."}
+      - alert: TallystickBackupMergeFails
+        expr: increase(tallystick_backup_merge_failures_total[1h]) > 0
+        labels: {severity: warning}
+        annotations: {summary: "A merge has met a damaged file of the backup, or could not be written."}
       - alert: TallystickBackupMissing
         expr: max by (namespace, exchange, shard) (max_over_time(tallystick_backup_runs[1d])) unless max by (namespace, exchange, shard) (tallystick_backup_runs)
         for: 10m

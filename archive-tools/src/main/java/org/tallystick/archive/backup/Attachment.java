@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  *
  * @param id          tells seals apart; empty for other kinds
  * @param version     changes whenever the files do
- * @param run         the increment that has the ZIP file
+ * @param run         the increment that has the ZIP file. If that is merged, the merged manifest names the file
  * @param extendsRun  an earlier increment whose attachment this one adds to; 0 if it is whole
  * @param seal        {@link Seal#NONE} for other kinds
  */

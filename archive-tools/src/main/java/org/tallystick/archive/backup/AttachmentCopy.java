@@ -1,25 +1,17 @@
 package org.tallystick.archive.backup;
 
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.zip.Deflater;
-import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.node.NodeSettings;
@@ -47,7 +39,8 @@ final class AttachmentCopy {
         this.folder = folder;
         this.disk = disk;
         this.run = lastRun + 1;
-        this.before = new Attachments(folder, lastRun);
+        this.before = new Attachments(
+                folder, lastRun == 0 ? List.of() : folder.read(lastRun).attachments());
         before.all.forEach(each -> current.put(each.key(), each));
     }
 
@@ -202,33 +195,18 @@ final class AttachmentCopy {
 
     private Manifest.DataFile write(String kind, Map<String, byte[]> files, SealCopy seal, Attachment.Seal after)
             throws IOException {
-        Path draft = folder.path.resolve(BackupFolder.DRAFTS).resolve(kind + "-" + drafts.size() + ".draft");
+        Path draft = folder.drafts().resolve(kind + "-" + drafts.size() + ".draft");
         disk.delete(draft);
-        MessageDigest written = Sha256.digest();
-        try (OutputStream out = Channels.newOutputStream(disk.create(draft));
-                ZipOutputStream zip =
-                        new ZipOutputStream(new BufferedOutputStream(new DigestOutputStream(out, written)))) {
-            zip.setLevel(Deflater.NO_COMPRESSION);
-            for (Map.Entry<String, byte[]> file : files.entrySet()) {
-                if (!Attachment.NAME.matcher(file.getKey()).matches()
-                        || file.getValue().length > Attachments.MAX_SMALL_FILE) {
-                    throw new IOException(file.getKey() + ": expected a plain file name, and at most 4 MiB");
+        String sha256 = disk.write(draft, out -> {
+            try (ZipOutputStream zip = new ZipOutputStream(out)) {
+                Attachments.writeSmallFiles(files, zip);
+                if (seal != null) {
+                    seal.writeAfter(after, zip);
                 }
-                zip.putNextEntry(new ZipEntry(file.getKey()));
-                zip.write(file.getValue());
             }
-            if (seal != null) {
-                seal.writeAfter(after, zip);
-            }
-        }
-        long length = Files.size(draft);
-        disk.finish(draft, length);
-        String sha256 = Sha256.of(draft, bytes -> {});
-        if (!sha256.equals(HexFormat.of().formatHex(written.digest()))) {
-            throw new IOException(draft + " does not read back as it was written");
-        }
+        });
         Manifest.DataFile file = new Manifest.DataFile(
-                BackupFolder.dataName(run, kind, sha256).replace(".frames", ".zip"), 0, length, sha256);
+                BackupFolder.dataName(run, kind, sha256, BackupFolder.ZIP), 0, Files.size(draft), sha256);
         drafts.put(draft, file);
         return file;
     }

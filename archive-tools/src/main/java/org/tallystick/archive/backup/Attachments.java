@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.LocalDateTime;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,9 +25,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
 import org.agrona.IoUtil;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.codecs.internal.AtomicFile;
@@ -41,6 +44,8 @@ public final class Attachments {
     static final String REVOKED_FOLDER = "revoked-tokens";
     static final Set<String> GROWING = Set.of(SealFolder.HASHES, SealFolder.PATHS);
     static final int MAX_SMALL_FILE = 4 << 20;
+    /** Fixed, so that a repeated merge writes the same bytes. */
+    private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
     final List<Attachment> all;
     private final BackupFolder folder;
@@ -57,9 +62,9 @@ public final class Attachments {
         void read(String name, InputStream bytes) throws IOException;
     }
 
-    Attachments(BackupFolder folder, long run) {
+    Attachments(BackupFolder folder, List<Attachment> all) {
         this.folder = folder;
-        this.all = run == 0 ? List.of() : folder.read(run).attachments();
+        this.all = all;
     }
 
     /** The files of settings, by name. */
@@ -89,7 +94,8 @@ public final class Attachments {
         return of(Attachment.SEAL)
                 .filter(each -> each.seal().origin().equals(origin))
                 .findFirst()
-                .map(each -> smallFiles(each).get(name))
+                .map(each ->
+                        folder.retrying(() -> smallFiles(in(each.run(), each))).get(name))
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }
 
@@ -143,22 +149,30 @@ public final class Attachments {
         return !isInUse;
     }
 
+    /** Each piece goes to its own offset, so it does no harm if a merge replaces the rest with larger ones meanwhile. */
     private void restoreGeneration(Attachment newest, Path target) throws IOException {
+        Map<String, byte[]> files = new TreeMap<>();
         try (FileOutputStream hashes =
                         new FileOutputStream(target.resolve(SealFolder.HASHES).toFile());
                 FileOutputStream paths =
                         new FileOutputStream(target.resolve(SealFolder.PATHS).toFile())) {
-            for (long run : chain(newest)) {
-                read(in(run, newest), (name, bytes) -> {
-                    if (GROWING.contains(name)) {
-                        bytes.transferTo(SealFolder.HASHES.equals(name) ? hashes : paths);
-                    }
-                });
+            long newestRun = 0;
+            long run = newest.run();
+            while (run > 0) {
+                long wanted = run;
+                Map<String, byte[]> small = new TreeMap<>();
+                Attachment piece = folder.retrying(() -> restorePiece(in(wanted, newest), hashes, paths, small));
+                if (piece.run() > newestRun) {
+                    newestRun = piece.run();
+                    files = small;
+                    hashes.getChannel().truncate(piece.seal().hashesLength());
+                    paths.getChannel().truncate(piece.seal().pathsLength());
+                }
+                run = piece.extendsRun();
             }
             hashes.getFD().sync();
             paths.getFD().sync();
         }
-        Map<String, byte[]> files = smallFiles(newest);
         addMissing(target, files);
         // As the sealer leaves them, for a gateway that runs as another user.
         for (String name : files.keySet()) {
@@ -166,6 +180,68 @@ public final class Attachments {
                     target.resolve(name),
                     PosixFilePermissions.fromString(SealFolder.SALT.equals(name) ? "rw-r-----" : "rw-r--r--"));
         }
+    }
+
+    private Attachment restorePiece(
+            Attachment piece, FileOutputStream hashes, FileOutputStream paths, Map<String, byte[]> small) {
+        Attachment.Seal before = before(piece);
+        read(piece, (name, bytes) -> {
+            if (SealFolder.HASHES.equals(name)) {
+                hashes.getChannel().position(before.hashesLength());
+                bytes.transferTo(hashes);
+            } else if (SealFolder.PATHS.equals(name)) {
+                paths.getChannel().position(before.pathsLength());
+                bytes.transferTo(paths);
+            } else {
+                small.put(name, bytes.readNBytes(MAX_SMALL_FILE));
+            }
+        });
+        return piece;
+    }
+
+    /** The seal that a piece adds to. */
+    private Attachment.Seal before(Attachment piece) {
+        if (piece.extendsRun() == 0) {
+            return Attachment.Seal.NONE;
+        }
+        Attachment before = in(piece.extendsRun(), piece);
+        if (before.run() != piece.extendsRun()) {
+            throw BackupFolder.damaged(path(piece), "does not continue the attachment of the increments before");
+        }
+        return before.seal();
+    }
+
+    /** Writes consecutive pieces of an attachment as one. */
+    void join(List<Attachment> pieces, OutputStream out) throws IOException {
+        boolean isSeal = Attachment.SEAL.equals(pieces.get(0).kind());
+        try (ZipOutputStream zip = new ZipOutputStream(out)) {
+            writeSmallFiles(isSeal ? smallFiles(pieces.get(pieces.size() - 1)) : smallFiles(pieces), zip);
+            for (String growing : isSeal ? List.of(SealFolder.HASHES, SealFolder.PATHS) : List.<String>of()) {
+                zip.putNextEntry(entry(growing));
+                pieces.forEach(piece -> read(piece, (name, bytes) -> {
+                    if (name.equals(growing)) {
+                        bytes.transferTo(zip);
+                    }
+                }));
+            }
+        }
+    }
+
+    static void writeSmallFiles(Map<String, byte[]> files, ZipOutputStream zip) throws IOException {
+        zip.setLevel(Deflater.NO_COMPRESSION);
+        for (Map.Entry<String, byte[]> file : files.entrySet()) {
+            if (!Attachment.NAME.matcher(file.getKey()).matches() || file.getValue().length > MAX_SMALL_FILE) {
+                throw new IOException(file.getKey() + ": expected a plain file name, and at most 4 MiB");
+            }
+            zip.putNextEntry(entry(file.getKey()));
+            zip.write(file.getValue());
+        }
+    }
+
+    private static ZipEntry entry(String name) {
+        ZipEntry entry = new ZipEntry(name);
+        entry.setTimeLocal(ENTRY_TIME);
+        return entry;
     }
 
     private static Path emptyDraft(Path target) throws IOException {
@@ -194,9 +270,7 @@ public final class Attachments {
 
     /** Checks the names in an attachment, and that it adds to a seal what its manifest says. */
     void check(Attachment attachment) {
-        Attachment.Seal before = attachment.extendsRun() == 0
-                ? Attachment.Seal.NONE
-                : in(attachment.extendsRun(), attachment).seal();
+        Attachment.Seal before = before(attachment);
         Map<String, Long> lengths = new HashMap<>();
         read(attachment, (name, bytes) -> lengths.put(name, bytes.transferTo(OutputStream.nullOutputStream())));
         if (before.hashesLength() + lengths.getOrDefault(SealFolder.HASHES, 0L)
@@ -209,7 +283,7 @@ public final class Attachments {
 
     SortedMap<String, byte[]> files(String kind) {
         SortedMap<String, byte[]> files = new TreeMap<>();
-        of(kind).forEach(newest -> chain(newest).forEach(run -> files.putAll(smallFiles(in(run, newest)))));
+        of(kind).forEach(newest -> files.putAll(folder.retrying(() -> smallFiles(chain(newest, 1)))));
         return files;
     }
 
@@ -217,13 +291,19 @@ public final class Attachments {
         return all.stream().filter(each -> each.kind().equals(kind));
     }
 
-    /** The increments that an attachment consists of, the oldest first. */
-    private Deque<Long> chain(Attachment newest) {
-        Deque<Long> runs = new ArrayDeque<>();
-        for (long run = newest.run(); run > 0; run = in(run, newest).extendsRun()) {
-            runs.addFirst(run);
+    /** The pieces of an attachment from an increment on, the oldest first. */
+    List<Attachment> chain(Attachment newest, long firstRun) {
+        Deque<Attachment> pieces = new ArrayDeque<>();
+        for (long run = newest.run(); run >= firstRun; run = pieces.getFirst().extendsRun()) {
+            pieces.addFirst(in(run, newest));
         }
-        return runs;
+        return List.copyOf(pieces);
+    }
+
+    private Map<String, byte[]> smallFiles(List<Attachment> pieces) {
+        Map<String, byte[]> files = new TreeMap<>();
+        pieces.forEach(piece -> files.putAll(smallFiles(piece)));
+        return files;
     }
 
     private Attachment in(long run, Attachment later) {
@@ -245,7 +325,7 @@ public final class Attachments {
     }
 
     private Path path(Attachment attachment) {
-        return folder.dataFile(attachment.run(), attachment.file());
+        return folder.dataFile(attachment.file());
     }
 
     private void read(Attachment attachment, EntryReader reader) {

@@ -25,23 +25,31 @@ import org.tallystick.node.storage.StorageException;
 /**
  * A backup as of one of its increments (called runs in the API), read like a stopped node. Opening costs the same at
  * any age, because older increments are inspected only when they are read. A file that is then missing or damaged is
- * named by a {@link StorageException}.
+ * named by a {@link StorageException}. It stays readable while its increments are merged.
  */
 public final class Backup implements NodeSource {
     private static final long LOG_ID = 0;
     private static final long EVENTS_ID = 1;
     private static final long FIRST_SNAPSHOT_ID = 2;
 
-    private final BackupFolder folder;
+    final BackupFolder folder;
+    private final ManifestFile newestFile;
     private final Manifest newest;
     private final Recording log;
     private final Recording events;
     private List<LogEntries.Snapshot> snapshots;
     private List<Recording> recordings;
+    private volatile long checkedVersion;
 
     Backup(BackupFolder folder, long run) {
+        this(folder, folder.read(run));
+    }
+
+    private Backup(BackupFolder folder, ManifestFile newestFile) {
         this.folder = folder;
-        this.newest = folder.manifest(run);
+        this.newestFile = newestFile;
+        this.newest = newestFile.manifest();
+        this.checkedVersion = folder.version();
         this.log = recording(LOG_ID, Manifest::log);
         this.events = recording(EVENTS_ID, Manifest::events);
     }
@@ -87,14 +95,14 @@ public final class Backup implements NodeSource {
         if (takesLastComplete) {
             return new Backup(folder, new BackupCheck(folder, progress).lastComplete(run));
         }
-        folder.checkComplete(run);
-        if (!folder.dataFiles(run + 1).isEmpty() && folder.newestRun() == run) {
+        ManifestFile last = folder.checkComplete(run);
+        if (!folder.dataFiles(run + 1, run + 1).isEmpty() && folder.newestRun() == run) {
             progress.onNotice(folder.manifestFile(run + 1)
                     + " is missing, though that increment has data: it has not finished, or its"
                     + " manifest was not copied. The backup ends with increment " + run + ", at event "
                     + folder.manifest(run).eventSeq());
         }
-        return new Backup(folder, run);
+        return new Backup(folder, last);
     }
 
     /** Opens the folder of a backup or of a node, whichever it is. */
@@ -116,22 +124,22 @@ public final class Backup implements NodeSource {
         return Instant.parse(newest.createdAt());
     }
 
-    /** The manifest of its last increment. */
+    /** The manifest of its last increment, which includes any that are merged with it. */
     public Manifest manifest() {
         return newest;
     }
 
-    /** The manifest of an increment, from 1 to the last. */
+    /** The manifest of an increment as it was added, from 1 to the last. A merge may have replaced its files. */
     public Manifest manifest(long run) {
-        return folder.manifest(run);
+        return folder.original(run).manifest();
     }
 
-    /** Settings, seal and file-based tokens, as of its last increment. */
+    /** Settings, seal and file-based tokens, as of its last increment, or of a later one that was merged with it since. */
     public Attachments attachments() {
-        return new Attachments(folder, newest.run());
+        return new Attachments(folder, newestFile.attachments());
     }
 
-    /** The manifest of the increment that holds a log position, or of the last increment. */
+    /** The manifest of the single or merged increment that holds a log position, or of the last increment. */
     public Manifest manifestAt(long logPosition) {
         return folder.manifest(folder.runAt(Manifest::log, logPosition, newest.run()));
     }
@@ -251,10 +259,45 @@ public final class Backup implements NodeSource {
 
     private Recording recording(long id, Function<Manifest, Part> of) {
         Part whole = of.apply(newest);
-        return whole.stream().recording(id, whole.start(), whole.end(), position -> {
-            long run = position < whole.start() ? newest.run() : folder.runAt(of, position, newest.run());
-            return folder.span(run, of.apply(folder.manifest(run)), position);
-        });
+        return whole.stream()
+                .recording(
+                        id,
+                        whole.start(),
+                        whole.end(),
+                        position -> position < whole.start() || position >= whole.end()
+                                ? new Recording.Span(null, position, Long.MAX_VALUE)
+                                : span(
+                                        folder.runAt(of, position, newest.run()),
+                                        holder -> of.apply(holder.manifest()),
+                                        position));
+    }
+
+    private Recording snapshotPart(long id, ManifestFile holder, Function<ManifestFile, Part> of) {
+        Part part = of.apply(holder);
+        long run = holder.range().last();
+        return part.stream().recording(id, part.from(), part.end(), position -> span(run, of, position));
+    }
+
+    /** The file that holds a position now. */
+    private Recording.Span span(long run, Function<ManifestFile, Part> of, long position) {
+        while (true) {
+            long seen = folder.version();
+            ManifestFile holder = folder.read(run);
+            checkSameHistory();
+            Recording.Span span = folder.span(holder, of.apply(holder), position);
+            if (span.file() == null || Files.exists(span.file()) || !folder.hasChangedSince(seen)) {
+                return span;
+            }
+        }
+    }
+
+    /** Files also disappear when a backup is superseded. Those that replace them then hold another history. */
+    private void checkSameHistory() {
+        long version = folder.version();
+        if (version != checkedVersion && !folder.link(newest.run()).equals(newestFile.link())) {
+            throw new StorageException(name() + " has followed a restore while it was being read. Read it again");
+        }
+        checkedVersion = version;
     }
 
     private void findSnapshots() {
@@ -264,16 +307,20 @@ public final class Backup implements NodeSource {
         List<LogEntries.Snapshot> found = new ArrayList<>();
         Deque<Recording> all = new ArrayDeque<>();
         long run = newest.allSnapshots().run();
+        int left = newest.allSnapshots().count();
         while (run > 0) {
-            Manifest manifest = folder.manifest(run);
-            for (int i = manifest.snapshots().size() - 1; i >= 0; i--) {
-                Manifest.Snapshot snapshot = manifest.snapshots().get(i);
-                long id = snapshotId(manifest.snapshotsBefore().count() + i);
-                found.add(new LogEntries.Snapshot(snapshot.logPosition(), id, id + 1));
-                all.addFirst(folder.recording(id + 1, run, snapshot.service()));
-                all.addFirst(folder.recording(id, run, snapshot.consensus()));
+            ManifestFile holder = folder.read(run);
+            Manifest.SnapshotIndex before = holder.manifest().snapshotsBefore();
+            left = Math.min(left, holder.manifest().allSnapshots().count());
+            while (left > before.count()) {
+                int index = --left;
+                long id = snapshotId(index);
+                found.add(new LogEntries.Snapshot(holder.snapshot(index).logPosition(), id, id + 1));
+                all.addFirst(
+                        snapshotPart(id + 1, holder, now -> now.snapshot(index).service()));
+                all.addFirst(snapshotPart(id, holder, now -> now.snapshot(index).consensus()));
             }
-            run = Math.min(run - 1, manifest.snapshotsBefore().run());
+            run = Math.min(run - 1, before.run());
         }
         all.addFirst(events);
         all.addFirst(log);

@@ -2,7 +2,10 @@ package org.tallystick.archive.backup;
 
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.tallystick.archive.backup.Manifest.DataFile;
@@ -32,49 +35,82 @@ final class BackupCheck {
 
     void runs(Manifest newest) {
         total = newest.totalBytes();
-        for (long run = 1; run <= newest.run(); run++) {
-            run(run);
-        }
+        each(1, newest.run(), this::run);
+    }
+
+    /** Checks a merged increment, except for the contents of large snapshots, which no merge touches. */
+    void rewritten(long run) {
+        ManifestFile holder = folder.checkComplete(run);
+        allButSnapshots(holder);
+        holder.manifest().snapshots().stream()
+                .filter(snapshot -> snapshot.files().stream().allMatch(holder::isPacked))
+                .forEach(snapshot -> snapshot(holder, snapshot));
     }
 
     /** The increment before the first damaged one. Throws {@link StorageException} if the very first is damaged. */
-    long lastComplete(long newest) {
+    ManifestFile lastComplete(long newest) {
         try {
             total = folder.manifest(newest).totalBytes();
         } catch (StorageException e) {
             // The check comes to it in its turn.
             total = 0;
         }
-        for (long run = 1; run <= newest; run++) {
+        ManifestFile last = null;
+        StorageException damage = null;
+        long run = 1;
+        while (run <= newest) {
             try {
-                run(run);
-            } catch (StorageException e) {
-                if (run == 1) {
-                    throw new StorageException(cause(e) + ". No increment of the backup is complete", e);
+                last = check(run, this::run);
+                run = last.range().last() + 1;
+                if (damage != null) {
+                    progress.onNotice(BackupFolder.cause(damage) + ". Reading the increments that it was merged from");
+                    damage = null;
                 }
-                Manifest last = folder.manifest(run - 1);
-                progress.onNotice(Text.of(
-                        "%s. The last complete increment is %d of %d: it ends with event %,d, at %s",
-                        cause(e),
-                        last.run(),
-                        newest,
-                        last.eventSeq(),
-                        last.recordTime().truncatedTo(ChronoUnit.SECONDS)));
-                return last.run();
+            } catch (StorageException e) {
+                damage = Objects.requireNonNullElse(damage, e);
+                if (!folder.range(run).isMerged()) {
+                    break;
+                }
+                folder.ignore(folder.range(run));
             }
         }
-        return newest;
+        if (last == null) {
+            throw new StorageException(BackupFolder.cause(damage) + ". No increment of the backup is complete", damage);
+        }
+        if (damage != null) {
+            progress.onNotice(Text.of(
+                    "%s. The last complete increment is %d of %d: it ends with event %,d, at %s",
+                    BackupFolder.cause(damage),
+                    run - 1,
+                    newest,
+                    last.manifest().eventSeq(),
+                    last.manifest().recordTime().truncatedTo(ChronoUnit.SECONDS)));
+        }
+        return last;
     }
 
     /** Checks the increments that hold a range of the log or of the events. */
-    void range(Function<Manifest, Part> part, Consumer<Manifest> check, long from, long to, long newest) {
+    void range(Function<Manifest, Part> part, Consumer<ManifestFile> check, long from, long to, long newest) {
         long first = folder.runAt(part, from, newest);
         long last = folder.runAt(part, to - 1, newest);
         total = part.apply(folder.manifest(last)).end()
                 - part.apply(folder.manifest(first)).from();
-        for (long run = first; run <= last; run++) {
-            check.accept(folder.linked(run));
+        each(first, last, check);
+    }
+
+    private void each(long first, long last, Consumer<ManifestFile> check) {
+        long run = first;
+        while (run <= last) {
+            run = check(run, check).range().last() + 1;
         }
+    }
+
+    private ManifestFile check(long run, Consumer<ManifestFile> check) {
+        return folder.retrying(() -> {
+            ManifestFile holder = folder.linked(run);
+            check.accept(holder);
+            return holder;
+        });
     }
 
     /** Checks a snapshot, by its index from the oldest. */
@@ -83,28 +119,57 @@ final class BackupCheck {
         while (manifest.snapshotsBefore().count() > index) {
             manifest = folder.manifest(manifest.snapshotsBefore().run());
         }
-        snapshot(
-                manifest.run(),
-                manifest.snapshots().get(index - manifest.snapshotsBefore().count()));
+        check(manifest.run(), holder -> {
+            Manifest.Snapshot snapshot = holder.snapshot(index);
+            snapshot.files().stream()
+                    .filter(holder::isPacked)
+                    .map(holder::stored)
+                    .distinct()
+                    .forEach(this::sum);
+            snapshot(holder, snapshot);
+        });
     }
 
     void files(Backup backup, Backup.FileListener listener) {
-        for (long run = 1; run <= backup.manifest().run(); run++) {
-            Manifest manifest = folder.linked(run);
-            files(run, manifest.log(), backup.log(), listener);
-            files(run, manifest.events(), backup.events(), listener);
-            int index = manifest.snapshotsBefore().count();
-            for (Manifest.Snapshot snapshot : manifest.snapshots()) {
-                long id = Backup.snapshotId(index++);
-                files(run, snapshot.consensus(), backup.recording(id), listener);
-                files(run, snapshot.service(), backup.recording(id + 1), listener);
+        each(1, backup.manifest().run(), holder -> {
+            Manifest manifest = holder.manifest();
+            Map<DataFile, String> wrong = wrongFiles(holder);
+            files(holder, manifest.log(), backup.log(), wrong, listener);
+            files(holder, manifest.events(), backup.events(), wrong, listener);
+            int end = Math.min(
+                    manifest.allSnapshots().count(),
+                    backup.manifest().allSnapshots().count());
+            for (int index = manifest.snapshotsBefore().count(); index < end; index++) {
+                long id = Backup.snapshotId(index);
+                files(holder, holder.snapshot(index).consensus(), backup.recording(id), wrong, listener);
+                files(holder, holder.snapshot(index).service(), backup.recording(id + 1), wrong, listener);
             }
-        }
+        });
     }
 
-    void log(Manifest manifest) {
-        Recording log = sums(manifest.run(), manifest.log());
-        checkBegin(manifest, Manifest::log);
+    /** Throws instead if the increment has been merged meanwhile. */
+    private Map<DataFile, String> wrongFiles(ManifestFile holder) {
+        Map<DataFile, String> wrong = new HashMap<>();
+        for (DataFile file : holder.manifest().files().stream()
+                .map(holder::stored)
+                .distinct()
+                .toList()) {
+            try {
+                sum(file);
+            } catch (StorageException e) {
+                folder.refresh(holder.range().last());
+                if (!folder.range(holder.range().last()).equals(holder.range())) {
+                    throw e;
+                }
+                wrong.put(file, BackupFolder.cause(e));
+            }
+        }
+        return wrong;
+    }
+
+    void log(ManifestFile holder) {
+        Recording log = sums(holder, holder.manifest().log());
+        checkBegin(holder, Manifest::log);
         try (LogReader reader = new LogReader(frames(log), Long.MAX_VALUE, () -> false)) {
             LogEntry entry = new LogEntry();
             boolean hasEntry;
@@ -117,12 +182,14 @@ final class BackupCheck {
         }
     }
 
-    void events(Manifest manifest) {
-        Recording events = sums(manifest.run(), manifest.events());
-        checkBegin(manifest, Manifest::events);
-        EventChain chain = manifest.run() == 1
+    void events(ManifestFile holder) {
+        Manifest manifest = holder.manifest();
+        Recording events = sums(holder, manifest.events());
+        checkBegin(holder, Manifest::events);
+        long first = holder.range().first();
+        EventChain chain = first == 1
                 ? Manifest.chainFrom(manifest.events().start())
-                : folder.manifest(manifest.run() - 1).chain();
+                : folder.manifest(first - 1).chain();
         try (Frames frames = frames(events)) {
             while (frames.next()) {
                 String wrong = chain.accept(frames.buffer(), frames.dataOffset(), frames.dataLength(), frames.flags());
@@ -138,64 +205,67 @@ final class BackupCheck {
         }
     }
 
-    private void run(long run) {
-        Manifest manifest = folder.linked(run);
-        log(manifest);
-        events(manifest);
-        manifest.snapshots().forEach(snapshot -> snapshot(run, snapshot));
-        for (Attachment attachment : folder.read(run).added()) {
-            new Attachments(folder, run).check(attachment);
+    private void run(ManifestFile holder) {
+        allButSnapshots(holder);
+        holder.manifest().snapshots().forEach(snapshot -> snapshot(holder, snapshot));
+    }
+
+    private void allButSnapshots(ManifestFile holder) {
+        log(holder);
+        events(holder);
+        for (Attachment attachment : holder.added()) {
+            new Attachments(folder, holder.attachments()).check(attachment);
             onRead(attachment.file().length());
         }
-    }
-
-    private void checkBegin(Manifest manifest, Function<Manifest, Part> of) {
-        Part part = of.apply(manifest);
-        long expected = manifest.run() == 1
-                ? part.start()
-                : of.apply(folder.manifest(manifest.run() - 1)).end();
-        if (part.from() != expected) {
-            throw BackupFolder.damaged(
-                    folder.manifestFile(manifest.run()),
-                    "continues at position " + part.from() + ", expected " + expected);
+        if (holder.merged() != null) {
+            sum(holder.merged().index());
+            holder.merged().pack().forEach(this::sum);
         }
     }
 
-    private void snapshot(long run, Manifest.Snapshot snapshot) {
-        List<Recording> parts = List.of(sums(run, snapshot.consensus()), sums(run, snapshot.service()));
+    private void checkBegin(ManifestFile holder, Function<Manifest, Part> of) {
+        Part part = of.apply(holder.manifest());
+        long first = holder.range().first();
+        folder.checkContinues(
+                holder,
+                part.from(),
+                first == 1 ? part.start() : of.apply(folder.manifest(first - 1)).end());
+    }
+
+    private void snapshot(ManifestFile holder, Manifest.Snapshot snapshot) {
+        List<Recording> parts = List.of(sums(holder, snapshot.consensus()), sums(holder, snapshot.service()));
         try {
             StoredSnapshot.read(id -> parts.get((int) id), new LogEntries.Snapshot(snapshot.logPosition(), 0, 1));
         } catch (StorageException e) {
             throw BackupFolder.damaged(
-                    folder.manifestFile(run), "names a snapshot that is incomplete: " + e.getMessage(), e);
+                    folder.manifestFile(holder.range()), "names a snapshot that is incomplete: " + e.getMessage(), e);
         }
     }
 
-    /** Verifies the checksums of what an increment added to a recording, and returns that part. */
-    private Recording sums(long run, Part part) {
-        part.files().forEach(file -> sum(run, file));
-        return folder.recording(0, run, part);
+    /** Verifies the checksums of what an increment added to a recording, unless that is in its pack, and returns that part. */
+    private Recording sums(ManifestFile holder, Part part) {
+        part.files().stream().filter(file -> !holder.isPacked(file)).forEach(this::sum);
+        return folder.recording(holder, part);
     }
 
-    private void files(long run, Part part, Recording recording, Backup.FileListener listener) {
+    private void files(
+            ManifestFile holder,
+            Part part,
+            Recording recording,
+            Map<DataFile, String> wrong,
+            Backup.FileListener listener) {
         for (DataFile file : part.files()) {
-            String wrong = null;
-            try {
-                sum(run, file);
-            } catch (StorageException e) {
-                wrong = cause(e);
-            }
-            listener.onFile(recording, folder.span(run, part, file.from()), wrong);
+            listener.onFile(recording, folder.span(holder, part, file.from()), wrong.get(holder.stored(file)));
         }
     }
 
-    private void sum(long run, DataFile file) {
-        BackupFolder.checkSum(folder.dataFile(run, file), file, this::onRead);
+    private void sum(DataFile file) {
+        BackupFolder.checkSum(folder.dataFile(file), file, this::onRead);
     }
 
     private void onRead(long bytes) {
         done += bytes;
-        progress.onProgress("verifying " + folder.path, "bytes", done, total);
+        progress.onProgress("verifying " + folder.path, "bytes", done, total == 0 ? 0 : Math.max(done, total));
     }
 
     private static Frames frames(Recording recording) {
@@ -205,9 +275,5 @@ final class BackupCheck {
     private StorageException wrong(Recording recording, long position, String how) {
         Path file = recording.segment(position);
         return BackupFolder.damaged(file == null ? folder.path : file, "is wrong at position " + position + ": " + how);
-    }
-
-    private static String cause(StorageException damage) {
-        return damage.getMessage().replace(BackupFolder.ADVICE, "");
     }
 }

@@ -24,7 +24,10 @@ final class BackupFrames extends RecordingFrames {
         if (span == null || span.file() == null) {
             return false;
         }
-        BackupFolder.checkLength(span.file(), span.end() - span.begin());
+        long needed = span.offset() + span.end() - span.begin();
+        if (span.file().toFile().length() < needed) {
+            BackupFolder.checkLength(span.file(), needed);
+        }
         // A reader may have been given a position at which no frame begins; that does not mean that the file is
         // damaged.
         try (RecordingFrames whole = new RecordingFrames(recording, span.begin(), span.end())) {
@@ -35,7 +38,7 @@ final class BackupFrames extends RecordingFrames {
             if (whole.end() < span.end()) {
                 throw BackupFolder.damaged(
                         span.file(),
-                        "is damaged at byte " + (whole.end() - span.begin()) + ": "
+                        "is damaged at byte " + (span.offset() + whole.end() - span.begin()) + ": "
                                 + (whole.damage() == null ? "it has zeros in place of a frame" : whole.damage()));
             }
         }

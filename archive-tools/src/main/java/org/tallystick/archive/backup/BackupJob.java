@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.tallystick.archive.backup.BackupSources.Source;
 import org.tallystick.archive.backup.BackupWriter.Outcome;
 import org.tallystick.archive.backup.BackupWriter.Result;
@@ -24,12 +25,16 @@ public final class BackupJob {
     public static final Duration IDLE_INTERVAL = Duration.ofMinutes(5);
 
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long MERGE_RETRY_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final BackupWriter writer;
     private final BackupSources sources;
     private final JobProgress progress;
     private final Listener listener;
     private final CountDownLatch stopped = new CountDownLatch(1);
+    private final AtomicLong mergeFailures = new AtomicLong();
+    private boolean merges;
+    private long mergeFromNs = System.nanoTime();
     private Set<String> told = Set.of();
     private volatile Status status;
     private volatile String obstacle = "it has not read a node yet";
@@ -70,6 +75,16 @@ public final class BackupJob {
         return obstacle;
     }
 
+    /** Lets the job merge increments in the time between them. Call it before the job runs. */
+    public void mergeIncrements() {
+        merges = true;
+    }
+
+    /** How often a merge met a damaged file or could not be written; for any thread. */
+    public long mergeFailures() {
+        return mergeFailures.get();
+    }
+
     /** Stops the job after the current increment. Any thread may call it. */
     public void stop() {
         stopped.countDown();
@@ -85,6 +100,7 @@ public final class BackupJob {
             }
             tell(round.problems);
         } while (round.outcome == Outcome.MORE && stopped.getCount() > 0);
+        merge(System.nanoTime(), Long.MAX_VALUE);
     }
 
     /** Runs until it is stopped, or every node has a record that can never continue the backup. */
@@ -109,6 +125,9 @@ public final class BackupJob {
             }
             obstacle = round.outcome == null ? String.join("; ", problems) : null;
             tell(problems);
+            if (round.outcome == Outcome.ADDED || round.outcome == Outcome.NOTHING_NEW) {
+                merge(beganNs, interval.toNanos());
+            }
             pauseNs = round.outcome == Outcome.MORE ? 0 : interval.toNanos() - (System.nanoTime() - beganNs);
             if (round.outcome == null) {
                 pauseNs = Math.min(pauseNs, RETRY_NS);
@@ -124,6 +143,24 @@ public final class BackupJob {
             leftNs -= secondNs;
         }
         return stopped.getCount() == 0;
+    }
+
+    /** Takes at least one step, so that merging keeps up at any interval. A failure never stops the increments. */
+    private void merge(long beganNs, long budgetNs) {
+        if (!merges || beganNs - mergeFromNs < 0) {
+            return;
+        }
+        try {
+            boolean hasMore = true;
+            while (hasMore && stopped.getCount() > 0) {
+                hasMore = writer.mergeStep() && System.nanoTime() - beganNs < budgetNs;
+            }
+        } catch (IOException | StorageException e) {
+            mergeFailures.incrementAndGet();
+            mergeFromNs = System.nanoTime() + MERGE_RETRY_NS;
+            progress.onNotice(e.getMessage());
+        }
+        status = new Status(newest(), status.checkedAt, status.bytesRead, status.bytesWritten, status.failures);
     }
 
     private Round round(boolean skipsIdle) throws IOException {

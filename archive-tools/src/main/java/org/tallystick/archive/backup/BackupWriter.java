@@ -1,12 +1,11 @@
 package org.tallystick.archive.backup;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.channels.Channels;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +23,7 @@ import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.StorageException;
 
 /**
- * Adds increments to a backup, as its only writer. An increment counts once its manifest has its name. An interruption
+ * Adds increments to a backup and merges them, as its only writer. An increment counts once its manifest has its name. An interruption
  * before that leaves only drafts and data files that no manifest names, which the next increment removes.
  */
 public final class BackupWriter implements AutoCloseable {
@@ -40,14 +39,17 @@ public final class BackupWriter implements AutoCloseable {
             BackupFolder.DRAFTS,
             BackupFolder.LOCK,
             BackupFolder.SUPERSEDED,
+            BackupFolder.TAKEOVERS,
             "lost\\+found");
 
     private final BackupFolder folder;
     private final Disk disk;
     private final long runLength;
+    private final long finalBytes;
     private final Set<String> refusedSnapshots = new HashSet<>();
     private final DataFolder lock;
     private Backup backup;
+    private BackupMerger merger;
     private AttachmentSources attached = AttachmentSources.NONE;
     private List<String> problems = List.of();
     private boolean followsRestores;
@@ -76,6 +78,11 @@ public final class BackupWriter implements AutoCloseable {
     }
 
     BackupWriter(Path path, Disk disk, long runLength) throws IOException {
+        this(path, disk, runLength, BackupMerger.FINAL_BYTES);
+    }
+
+    BackupWriter(Path path, Disk disk, long runLength, long finalBytes) throws IOException {
+        this.finalBytes = finalBytes;
         this.folder = new BackupFolder(path);
         this.disk = disk;
         this.runLength = runLength;
@@ -86,6 +93,7 @@ public final class BackupWriter implements AutoCloseable {
         }
         this.lock = BackupFolder.lock(path);
         try {
+            folder.forget();
             findNewest();
         } catch (StorageException | IOException e) {
             lock.close();
@@ -151,6 +159,69 @@ public final class BackupWriter implements AutoCloseable {
                 : Result.of(Outcome.BEHIND);
     }
 
+    /**
+     * Takes one bounded step of merging, if one is due, and returns whether it did. The files that a merge replaces stay until
+     * the next one. A {@link StorageException} names a damaged file, which later steps skip.
+     */
+    public boolean mergeStep() throws IOException {
+        if (merger == null) {
+            merger = new BackupMerger(folder, disk, finalBytes, false);
+        }
+        try {
+            return step(merger);
+        } catch (IOException e) {
+            merger = null;
+            throw e;
+        }
+    }
+
+    /**
+     * Merges all that can be merged, and deletes every file that a merge has replaced.
+     *
+     * @return what is wrong with each damaged file that it met; the increments around such a file stay as they are
+     */
+    public List<String> merge(JobProgress progress) throws IOException {
+        merger = null;
+        disk.removeDrafts(folder);
+        BackupMerger thorough = new BackupMerger(folder, disk, finalBytes, true);
+        List<String> damage = new ArrayList<>();
+        boolean hasMore = backup != null;
+        while (hasMore) {
+            try {
+                hasMore = step(thorough);
+            } catch (StorageException e) {
+                damage.add(e.getMessage());
+            }
+            progress.onProgress(
+                    "merging " + folder.path,
+                    "increments",
+                    thorough.position(),
+                    backup.manifest().run());
+        }
+        return damage;
+    }
+
+    private boolean step(BackupMerger of) throws IOException {
+        if (backup == null) {
+            return false;
+        }
+        try {
+            boolean hasWorked = of.step(backup.manifest().run());
+            if (hasWorked) {
+                backup = new Backup(folder, backup.manifest().run());
+            }
+            return hasWorked;
+        } catch (IOException | UncheckedIOException e) {
+            throw new IOException(
+                    "cannot merge " + folder.path + ": " + e.getMessage() + ". All its increments are safe", e);
+        } catch (StorageException e) {
+            throw new StorageException(
+                    BackupFolder.cause(e)
+                            + ". The increments around it are not merged. Fetch the file again from another copy of the backup, and run 'tally backup merge'",
+                    e);
+        }
+    }
+
     /** Whether a node continues the backup with nothing but the ends of blocks, as an exchange does where nobody trades. */
     public boolean isIdle(NodeSource node) {
         if (backup == null
@@ -193,11 +264,12 @@ public final class BackupWriter implements AutoCloseable {
         Continuity.Fork fork = new Continuity(node, backup).restoredFork();
         if (fork != null) {
             backup = null;
+            merger = null;
             try {
                 Path kept = BackupBranch.cut(folder, fork.lastCommonRun(), fork.generation(), disk);
                 progress.onNotice(Text.of(
                         "the cluster was restored to an earlier point, so the backup continues after increment %d. %s keeps all that it held. Begin a new off-site copy",
-                        fork.lastCommonRun(), kept));
+                        folder.newestRun(), kept));
             } finally {
                 folder.forget();
             }
@@ -229,12 +301,12 @@ public final class BackupWriter implements AutoCloseable {
     }
 
     private Result add(NodeSource node, Manifest last, JobProgress progress) throws IOException {
-        Path drafts = folder.path.resolve(BackupFolder.DRAFTS);
+        Path drafts = folder.drafts();
         disk.makeFolder(drafts);
-        String previous = last.run() == 0 ? "" : folder.read(last.run()).sha256();
+        String previous = last.run() == 0 ? "" : folder.read(last.run()).link();
         // The events of one log entry stay in one increment, however many there are.
         for (long length = runLength; ; length *= 2) {
-            removeDrafts();
+            disk.removeDrafts(folder);
             AttachmentCopy attachments = copyAttached(last);
             try (RunCopy copy =
                     new RunCopy(node, last, new RunCopy.Target(drafts, disk, length, refusedSnapshots), progress)) {
@@ -261,7 +333,7 @@ public final class BackupWriter implements AutoCloseable {
                             node.name(), last.log().end(), length));
                 }
             } finally {
-                removeDrafts();
+                disk.removeDrafts(folder);
             }
         }
     }
@@ -274,29 +346,18 @@ public final class BackupWriter implements AutoCloseable {
         Map<Path, Manifest.DataFile> finished = new LinkedHashMap<>(attachments.drafts);
         drafts.stream().filter(draft -> draft.file() != null).forEach(draft -> finished.put(draft.path, draft.file()));
         for (Map.Entry<Path, Manifest.DataFile> draft : finished.entrySet()) {
-            Path file = folder.dataFile(manifest.run(), draft.getValue());
+            Path file = folder.dataFile(draft.getValue());
             disk.rename(draft.getKey(), file);
             named.add(file);
         }
-        for (Path file : folder.dataFiles(manifest.run())) {
+        for (Path file : folder.dataFiles(manifest.run(), manifest.run())) {
             if (!named.contains(file)) {
                 disk.delete(file);
             }
         }
         disk.force(data);
         byte[] bytes = ManifestFile.bytes(manifest, attachments.all());
-        Path draft = folder.path.resolve(BackupFolder.DRAFTS).resolve("manifest.draft");
-        try (OutputStream out = Channels.newOutputStream(disk.create(draft))) {
-            out.write(bytes);
-        }
-        disk.finish(draft, bytes.length);
-        if (!Arrays.equals(bytes, Files.readAllBytes(draft))) {
-            throw new IOException(draft + " does not read back as it was written");
-        }
-        Path file = folder.manifestFile(manifest.run());
-        disk.makeFolder(file.getParent());
-        disk.rename(draft, file);
-        disk.force(file.getParent());
+        disk.publish(folder, folder.manifestFile(manifest.run()), bytes);
         backup = new Backup(folder, manifest.run());
         return bytes.length;
     }
@@ -319,10 +380,18 @@ public final class BackupWriter implements AutoCloseable {
         }
     }
 
-    private void removeDrafts() throws IOException {
-        for (Path draft : BackupFolder.list(folder.path.resolve(BackupFolder.DRAFTS), ".*\\.draft")) {
-            disk.delete(draft);
-        }
+    private boolean hasDataWithoutManifests() {
+        return BackupFolder.list(folder.path.resolve(BackupFolder.DATA), ".*").stream()
+                .flatMap(millions -> BackupFolder.list(millions, ".*").stream())
+                .flatMap(thousands -> BackupFolder.list(thousands, "[0-9]{9}-.*").stream())
+                .anyMatch(this::lacksManifest);
+    }
+
+    /** Whether a data file shows that an increment had finished, and is not left from superseding the backup. */
+    private boolean lacksManifest(Path file) {
+        return (BackupFolder.runOf(file) > 1 || file.toString().endsWith(BackupFolder.GZIP))
+                && BackupFolder.list(folder.path.resolve(BackupFolder.SUPERSEDED), ".*").stream()
+                        .noneMatch(kept -> Files.exists(kept.resolve(folder.path.relativize(file))));
     }
 
     /** Makes a new backup's folder, or takes one in which no run has finished. */
@@ -332,12 +401,12 @@ public final class BackupWriter implements AutoCloseable {
             throw new StorageException(path + " is not a directory");
         }
         List<Path> foreign = BackupFolder.list(
-                path, Backup.isOne(path) ? "(?!(" + OWN_NAMES + ")$).*" : "(?!(lost\\+found|drafts)$).*");
+                path, Backup.isOne(path) ? "(?!(" + OWN_NAMES + ")$).*" : "(?!(lost\\+found|drafts|takeovers)$).*");
         if (!foreign.isEmpty()) {
             throw new StorageException(path + " is not a backup and is not empty: it holds "
                     + foreign.get(0).getFileName() + ". Name an empty or a new folder");
         }
-        if (!folder.dataFiles(2).isEmpty()) {
+        if (hasDataWithoutManifests()) {
             throw BackupFolder.damaged(
                     folder.manifestFile(1), "is missing, though the folder has the data of later increments");
         }

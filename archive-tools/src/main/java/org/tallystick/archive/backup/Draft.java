@@ -55,7 +55,7 @@ final class Draft implements AutoCloseable {
     DataFile keep(long run, long to) throws IOException {
         disk.finish(path, to - from);
         String sha256 = Sha256.of(path, bytes -> {});
-        file = new DataFile(BackupFolder.dataName(run, kind, sha256), from, to, sha256);
+        file = new DataFile(BackupFolder.dataName(run, kind, sha256, BackupFolder.FRAMES), from, to, sha256);
         return file;
     }
 

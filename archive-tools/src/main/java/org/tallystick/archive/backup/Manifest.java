@@ -15,6 +15,7 @@ import org.tallystick.node.storage.Recording;
 
 /**
  * What one increment added to a backup, and what the backup holds with it. The components are the keys of its JSON.
+ * The manifest of merged increments has the files and snapshots of all, and the number and times of the last.
  *
  * @param run           number of the increment, from 1
  * @param previous      SHA-256 that the manifest of the previous increment states; empty in the first
@@ -44,6 +45,7 @@ public record Manifest(
         List<Snapshot> snapshots,
         SnapshotIndex snapshotsBefore) {
     static final int FORMAT = 1;
+    static final int MERGED_FORMAT = 2;
 
     /** A data file, which holds the bytes of a recording between two positions. */
     public record DataFile(String name, long from, long to, String sha256) {
@@ -137,7 +139,13 @@ public record Manifest(
     }
 
     /** Both parts of a snapshot, and the number of the last event before it. */
-    public record Snapshot(long logPosition, long eventSeq, Part consensus, Part service) {}
+    public record Snapshot(long logPosition, long eventSeq, Part consensus, Part service) {
+        List<DataFile> files() {
+            List<DataFile> files = new ArrayList<>(consensus.files);
+            files.addAll(service.files);
+            return files;
+        }
+    }
 
     /** How many snapshots there are, and the increment and log position of the newest; all 0 where there is none. */
     public record SnapshotIndex(int count, long run, long logPosition) {
@@ -167,7 +175,7 @@ public record Manifest(
     /** The next increment, if it adds nothing to the record. */
     Manifest next(String sha256) {
         return new Manifest(
-                format,
+                FORMAT,
                 run + 1,
                 sha256,
                 clusterId,
@@ -182,6 +190,26 @@ public record Manifest(
                 events.unchanged(),
                 List.of(),
                 allSnapshots());
+    }
+
+    /** The increments from an earlier one to this, merged, with a total size of 0. */
+    Manifest since(Manifest first, Part mergedLog, Part mergedEvents, List<Snapshot> mergedSnapshots) {
+        return new Manifest(
+                MERGED_FORMAT,
+                run,
+                first.previous,
+                clusterId,
+                createdAt,
+                source,
+                recordTimeNs,
+                firstEventSeq,
+                eventSeq,
+                runningHash,
+                0,
+                mergedLog,
+                mergedEvents,
+                mergedSnapshots,
+                first.snapshotsBefore);
     }
 
     Manifest plusBytes(long more) {
@@ -215,10 +243,7 @@ public record Manifest(
     public List<DataFile> files() {
         List<DataFile> files = new ArrayList<>(log.files);
         files.addAll(events.files);
-        for (Snapshot snapshot : snapshots) {
-            files.addAll(snapshot.consensus.files);
-            files.addAll(snapshot.service.files);
-        }
+        snapshots.forEach(snapshot -> files.addAll(snapshot.files()));
         return files;
     }
 

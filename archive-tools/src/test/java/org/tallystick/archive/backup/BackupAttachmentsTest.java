@@ -124,7 +124,7 @@ final class BackupAttachmentsTest {
         seal("early", 0);
         Attachment seal = add("early").all.get(0);
         BackupFolder folder = new BackupFolder(dir.resolve("b"));
-        Path file = folder.dataFile(1, seal.file());
+        Path file = folder.dataFile(seal.file());
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
             zip.putNextEntry(new ZipEntry("../outside"));
         }

@@ -10,8 +10,10 @@ import picocli.CommandLine.Command;
             BackupCreateCommand.class,
             BackupListCommand.class,
             BackupVerifyCommand.class,
+            BackupMergeCommand.class,
             RestoreCommand.class,
             BackupExtractCommand.class
         },
-        description = "Copies the record into a folder of plain files, and lists, checks and restores such backups.")
+        description =
+                "Copies the record into a folder of plain files, and lists, checks, merges and restores such backups.")
 public final class BackupCommand extends CommandGroup {}

@@ -50,7 +50,7 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:the backup holds what the node had",
-            "1:no node could be read, the seal or settings could not be, or the folder was rejected or cannot be written"
+            "1:no node could be read, the seal or settings could not be, or the folder was rejected or cannot be written or merged"
         },
         footer = {
             "  tally backup create --cluster target/c3 --to target/backup",
@@ -117,6 +117,14 @@ final class BackupCreateCommand extends TallyCommand {
     private boolean followsRestores;
 
     @Option(
+            names = "--merge",
+            description = "Merge older increments between new ones, so that the number of files follows the data.")
+    private boolean merges;
+
+    @Option(names = "--no-merge", description = "Overrides --merge, which a venue and the Helm chart give.")
+    private boolean neverMerges;
+
+    @Option(
             names = "--settings",
             paramLabel = "DIR",
             description = "With --members: the folder of that cluster, for the files that --cluster would back up.")
@@ -154,6 +162,9 @@ final class BackupCreateCommand extends TallyCommand {
             }
             BackupJob job =
                     new BackupJob(writer, sources, progress, (backup, result) -> afterRun(backup, result, progress));
+            if (merges && !neverMerges) {
+                job.mergeIncrements();
+            }
             Runnable stop = () -> {
                 purges.stop();
                 job.stop();
@@ -166,7 +177,9 @@ final class BackupCreateCommand extends TallyCommand {
                 if (!follows && writer.backup() != null) {
                     purges.purge(writer.backup(), progress, line -> say("%s", line));
                 }
-                return follows || writer.problems().isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
+                return follows || writer.problems().isEmpty() && job.mergeFailures() == 0
+                        ? ExitCodes.DONE
+                        : ExitCodes.FAILED;
             });
         }
     }
@@ -192,7 +205,7 @@ final class BackupCreateCommand extends TallyCommand {
             job.once();
             return;
         }
-        open.metrics(() -> BackupMetrics.of(job.status()));
+        open.metrics(() -> BackupMetrics.of(job.status(), job.mergeFailures()));
         open.readiness(job::obstacle);
         if (open.isGiven()) {
             say("metrics at %s", open.url());

@@ -13,7 +13,7 @@ final class BackupMetrics {
         return backup(newest).text();
     }
 
-    static String of(BackupJob.Status status) {
+    static String of(BackupJob.Status status, long mergeFailures) {
         return backup(status.newest())
                 .add(
                         "checked_timestamp_seconds",
@@ -25,6 +25,10 @@ final class BackupMetrics {
                         "failures_total",
                         "Times that no node could be read, or the backup could not be written.",
                         status.failures())
+                .add(
+                        "merge_failures_total",
+                        "Times that a merge met a damaged file, or could not be written.",
+                        mergeFailures)
                 .text();
     }
 

@@ -134,6 +134,7 @@ final class Venue {
                     "--follow",
                     "--to=" + backup(shard),
                     "--follow-restores",
+                    "--merge",
                     "--settings=" + home,
                     members.stream().map(Member::toString).collect(Collectors.joining(",", "--members=", ""))));
             if (isSharded()) {

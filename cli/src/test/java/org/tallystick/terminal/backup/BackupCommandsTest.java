@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.client.seal.SignedCheckpoint;
 import org.tallystick.codecs.Xxh64;
@@ -73,6 +74,29 @@ final class BackupCommandsTest {
         assertTrue(old.err.contains("is too old"), old.err);
         assertEquals(ExitCodes.FAILED, run("backup verify --from " + node).exit);
         assertEquals(ExitCodes.WRONG_USAGE, run("backup create --dir " + node + " --to " + node.resolve("in")).exit);
+    }
+
+    @Test
+    void shouldMergeOnlyWhereAskedAndListTheSameIncrements(@TempDir Path dir) throws IOException {
+        Path to = dir.resolve("b");
+        String create = "backup create --dir " + node + " --gateway " + dir + " --to " + to;
+        Path tokens = Files.createDirectory(dir.resolve("revoked-tokens"));
+        for (int i = 0; i < 13; i++) {
+            Files.createFile(tokens.resolve("a" + i));
+            done(create + (i % 2 == 0 ? "" : " --merge --no-merge"));
+        }
+        String before = done("backup list --json --from " + to);
+        assertEquals(1, Backup.open(to).manifest().format());
+
+        done(create + " --merge");
+        assertEquals(2, Backup.open(to).manifest().format());
+        assertTrue(done("backup merge --dir " + to).contains("in 13 increments"));
+
+        assertTrue(Files.notExists(to.resolve("manifests/000/000")));
+        assertTrue(done("backup list --json --from " + to).endsWith(before.substring(before.indexOf("\"runCount\""))));
+        done("backup restore --nodes 1 --from " + to + " --cluster " + dir.resolve("c"));
+        assertEquals(ExitCodes.FAILED, run("backup merge --dir " + dir.resolve("typo")).exit);
+        assertTrue(Files.notExists(dir.resolve("typo")));
     }
 
     @ParameterizedTest

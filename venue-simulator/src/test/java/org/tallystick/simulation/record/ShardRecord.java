@@ -132,6 +132,10 @@ public final class ShardRecord implements ShardListener {
         try (BackupWriter writer = BackupWriter.open(folder("backup"))) {
             writer.attach(new AttachmentSources(Map::of, folder("seal"), null));
             BackupWriter.Result result = writer.add(node, JobProgress.NONE);
+            if (saved.eventSeq() % 2 == 0 && writer.backup().manifest().run() > 1) {
+                Promise.RECORD_VERIFIES.same("the damage that a merge met", List.of(), writer.merge(JobProgress.NONE));
+                venue.counts().outcome("backup merged");
+            }
             Promise.RECORD_VERIFIES.same(
                     "the backup after " + result,
                     List.of(saved.position(), saved.eventSeq()),

@@ -39,8 +39,13 @@ public record Recording(
         Span at(long position);
     }
 
-    /** The positions that a file holds; the file is null where the recording has no bytes. */
-    public record Span(Path file, long begin, long end) {}
+    /** The positions that a file holds from an offset on; the file is null where the recording has no bytes. */
+    public record Span(Path file, long begin, long end, long offset) {
+        /** A whole file. */
+        public Span(Path file, long begin, long end) {
+            this(file, begin, end, 0);
+        }
+    }
 
     /** A recording of an archive. */
     public Recording(

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.StringJoiner;
@@ -244,22 +245,42 @@ public final class RecordingBytes implements AutoCloseable {
             return true;
         }
         close();
-        return open(recording.segmentBegin(position));
+        if (recording.layout() == null) {
+            long begin = recording.segmentBegin(position);
+            return open(new Recording.Span(recording.segment(begin), begin, recording.segmentEnd(begin)));
+        }
+        // A merge may replace the file of a backup just before it is opened.
+        Recording.Span tried = null;
+        Recording.Span span = recording.layout().at(position);
+        while (!span.equals(tried)) {
+            if (open(span)) {
+                return true;
+            }
+            tried = span;
+            span = recording.layout().at(position);
+        }
+        return false;
     }
 
-    private boolean open(long begin) {
-        Path file = recording.segment(begin);
+    private boolean open(Recording.Span span) {
+        Path file = span.file();
+        long begin = span.begin();
         if (file == null || !Files.exists(file)) {
             return false;
         }
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            segmentEnd = recording.segmentEnd(begin);
-            long length = Math.min(channel.size(), segmentEnd - begin);
-            segment = channel.map(FileChannel.MapMode.READ_ONLY, 0, length);
+            segmentEnd = span.end();
+            long size = channel.size();
+            long offset = Math.min(size, span.offset());
+            long length = Math.min(size - offset, segmentEnd - begin);
+            segment = channel.map(FileChannel.MapMode.READ_ONLY, offset, length);
             buffer.wrap(segment);
             segmentBegin = begin;
             return true;
         } catch (IOException e) {
+            if (e instanceof NoSuchFileException && recording.layout() != null) {
+                return false;
+            }
             throw new UncheckedIOException(
                     "cannot read recording " + recording.id() + " at " + begin + ": " + e.getMessage(), e);
         }
