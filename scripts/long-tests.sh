@@ -52,6 +52,7 @@ part venues 15 '10,000 simulated venues, dense with faults' scripts/simulate-ven
 part years 15 '20 simulated venues, ten years each' scripts/simulate-venue.sh --seeds 20 --years 10
 part fuzz 65 'all decoders and parsers, with Jazzer' scripts/fuzz.sh --total --seed 1 3600
 part torture 4 'faults of processes, network and disk (root)' scripts/tally cluster torture --faults all --out $out/torture
+part sites 8 'five nodes at three distant sites, each cut off and killed (root)' scripts/tally cluster site-drill --out $out/sites
 part soak 40 'leader kills, backups and purges under steady load' \
     scripts/tally cluster soak --for 30m --retention 16M --out $out/soak
 part cpp-example 2 'the C++ example, built from the archive' 'mvn -B package -DskipTests && scripts/check-cpp-example.sh'

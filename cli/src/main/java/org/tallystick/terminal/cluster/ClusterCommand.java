@@ -23,6 +23,7 @@ import picocli.CommandLine.Command;
             ClusterViewCommands.Verify.class,
             ClusterTrialCommands.Torture.class,
             ClusterTrialCommands.Soak.class,
+            SiteDrillCommand.class,
             UpgradeTrialCommand.class
         },
         description = {

@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.embedded.RemoteExchange;
@@ -45,6 +46,8 @@ public final class ClusterTorture implements AutoCloseable {
     private static final int SECONDS_A_FAULT = 60;
 
     private final Terms terms;
+    private final SiteDrill drill;
+    private final OrderTimes client = new OrderTimes();
     private final Path out;
     private final Listener listener;
     private final Thread atExit = new Thread(this::close, "end-faults");
@@ -54,6 +57,7 @@ public final class ClusterTorture implements AutoCloseable {
     private ClientDriverProcess driver;
     private LocalCluster cluster;
     private FaultSeries series;
+    private boolean isUnused;
     private boolean isClosed;
 
     /**
@@ -102,6 +106,9 @@ public final class ClusterTorture implements AutoCloseable {
 
         /** A fault is over; called on another thread. */
         void onFault(FaultResult result);
+
+        /** A step of a site drill is over; called on another thread. */
+        default void onStep(SiteDrill.Step step) {}
     }
 
     /** What came of the flow in the engine alone and in the cluster; the doubts belong to no single fault. */
@@ -127,7 +134,13 @@ public final class ClusterTorture implements AutoCloseable {
 
     /** Plans a run whose folder gets the cluster and the files of both runs, and must hold no cluster yet. */
     public ClusterTorture(Terms terms, Path out, Listener listener) {
+        this(terms, null, out, listener);
+    }
+
+    /** Plans a site drill. The terms must have its five nodes, and the one kind {@code DELAY}, whose fault it replaces. */
+    public ClusterTorture(Terms terms, SiteDrill drill, Path out, Listener listener) {
         this.terms = terms;
+        this.drill = drill;
         this.out = out;
         this.listener = listener;
     }
@@ -140,12 +153,13 @@ public final class ClusterTorture implements AutoCloseable {
             throw new IOException(out + " holds a cluster already: name another folder, or remove it");
         }
         Files.createDirectories(folder);
+        isUnused = true;
         LocalClusterConfig.Builder config =
                 LocalClusterConfig.builder(folder).nodes(terms.nodes).durability(terms.durability);
         if (!terms.kinds.isEmpty()) {
             faults = new Faults(terms.kinds, terms.nodes, folder);
-            config.setting(NodeSettings.Key.HEARTBEAT_TIMEOUT.text, "1s")
-                    .setting(NodeSettings.Key.OPEN_NETWORK.text, Boolean.toString(faults.hasNetwork()))
+            (drill == null ? Map.of(NodeSettings.Key.HEARTBEAT_TIMEOUT.text, "1s") : SiteDrill.settings()).forEach(config::setting);
+            config.setting(NodeSettings.Key.OPEN_NETWORK.text, Boolean.toString(faults.hasNetwork()))
                     .hosts(IntStream.range(0, terms.nodes)
                             .mapToObj(faults::host)
                             .toList());
@@ -154,7 +168,7 @@ public final class ClusterTorture implements AutoCloseable {
         cluster = LocalCluster.prepare(config.build());
         for (FaultKind kind : terms.kinds) {
             try {
-                plan.addAll(faults.of(kind, cluster));
+                plan.addAll(drill == null ? faults.of(kind, cluster) : new SiteOutages(drill, cluster, faults.network(), client, listener::onStep).prepare());
             } catch (SystemProgram.RefusedException e) {
                 listener.onSkipped(kind, e.getMessage());
             }
@@ -172,7 +186,6 @@ public final class ClusterTorture implements AutoCloseable {
         FlowRun flow = terms.flow == null ? makeFlow() : new FlowRun(terms.flow, terms.instruments, out, 0);
         RunSummary engine = new EngineRunner(flow.into("engine"), listener).run();
         start();
-        RoundTrips client = new RoundTrips();
         RunSummary summary;
         long replays;
         AttachedReader.Joined joined;
@@ -210,7 +223,8 @@ public final class ClusterTorture implements AutoCloseable {
     }
 
     private FlowRun makeFlow() throws IOException {
-        long rows = plan.size() * SECONDS_A_FAULT * terms.ratePerSecond;
+        long seconds = SECONDS_A_FAULT + (drill == null ? 0 : 3 * drill.hold().toSeconds());
+        long rows = plan.size() * seconds * terms.ratePerSecond;
         Path flow = out.resolve("flow.csv");
         return new FlowRun(flow, new FlowGenerator(FlowProfile.EQUITY, rows, 1).write(flow), out, 0);
     }
@@ -219,6 +233,7 @@ public final class ClusterTorture implements AutoCloseable {
         if (isClosed) {
             throw new IOException("broken off");
         }
+        isUnused = false;
         driver = faults == null ? null : ClientDriverProcess.start(faults.host(terms.nodes), cluster.folder());
         cluster.startMissing();
     }
@@ -292,6 +307,10 @@ public final class ClusterTorture implements AutoCloseable {
                 series.stop();
             }
             CloseHelper.closeAll(driver, cluster, faults);
+            if (isUnused) {
+                // Else the same command would fail again, once its setting is corrected or its program installed.
+                IoUtil.delete(out.resolve("cluster").toFile(), true);
+            }
         }
     }
 }

@@ -54,6 +54,14 @@ final class Faults implements AutoCloseable {
         return network != null;
     }
 
+    /** A {@link SystemProgram.RefusedException} if this machine cannot make one. */
+    VirtualNetwork network() {
+        if (noNetwork != null) {
+            throw noNetwork;
+        }
+        return network;
+    }
+
     String address(int host) {
         return network == null ? "127.0.0.1" : VirtualNetwork.address(host);
     }

@@ -49,10 +49,14 @@ public class RoundTrips implements SessionListener {
                 long tookNs = Math.max(0, System.nanoTime() - sentNs);
                 histogramNs.recordValue(tookNs);
                 longestNs.accumulate(tookNs);
+                onRoundTrip(sentNs, tookNs);
             }
             lastAnswered.lazySet(clientSeq);
         }
     }
+
+    /** Receives the round trip of each message, and when the message was to be sent. */
+    protected void onRoundTrip(long dueNs, long tookNs) {}
 
     @Override
     public void onExecutionReport(ExecutionReportDecoder report) {
