@@ -88,6 +88,32 @@ has 0 WARNING explicit
 has 1 'ephemeral-storage: ' explicit
 has 0 'register-gateway\|--client=gateway' explicit
 
+has 1 'whenUnsatisfiable: ScheduleAnyway' default
+has 0 'DoNotSchedule\|nodeAffinity\|ClusterRole\|name: restore' default
+zones='node.replicas=5,node.zones={a,b,c},node.settings.preferredSite=a'
+render zones --set "$zones"
+for line in DoNotSchedule 'maxSkew: 2' 'minDomains: 4' 'values: \["a","b","c"\]' 'values: \["a","b"\]' 'values: \["c"\]' \
+    'preferredSite=a$' '"run","/tmp/node.properties"' 'mountPath: /account' '^kind: ClusterRole$'; do
+    has 1 "$line" zones
+done
+has 4 '^  maxUnavailable: 1$' zones
+javac -Xlint:all -Werror -d "$out/classes" "$chart/files/LearnSite.java"
+render pinned --set "$zones" --set-json 'node.settings.site="a,a,b,b,c"'
+has 1 ' site=a,a,b,b,c$' pinned
+has 0 'ClusterRole\|LearnSite' pinned
+refuses node.replicas ex "$chart" "${key[@]}" --set "$zones,node.replicas=1"
+
+render restore --set restore.id=drill,backup.shared=true
+has 0 take-over restore
+has 1 'mountPath: /restore, readOnly: true' restore
+has 1 'claimName: "ex-backup-0"' restore
+render takeover --set "$zones,shards=2,restore.id=fire,restore.takeOver=true,restore.shards={1}" --set-json 'restore.claim="copy-{shard}"'
+for line in '"backup","restore"' '"--shard=1","--take-over"' 'mountPath: /restore, readOnly: false' 'claimName: "copy-1"' \
+    'replicas: 0' '^# WARNING: .*restore.id'; do
+    has 1 "$line" takeover
+done
+refuses restore.claim ex "$chart" "${key[@]}" --set restore.id=drill
+
 # `helm upgrade --reuse-values` puts the installed release's defaults in place of the chart's.
 rm -rf "$out/reused"
 cp -r "$chart" "$out/reused"
@@ -112,7 +138,8 @@ refuses keys.bootstrap ex "$chart"
 refuses "release's name" 1ex "$chart" "${key[@]}"
 for value in shard=2 shards=0 node.replica=3 node.replicas=2 node.heap=4GB node.storage.size=much \
     node.resources.limits.cpu=2 node.settings.whenEmpty=start node.settings.threading=fast gateway.url=example.com \
-    backup.retention=long \
+    backup.retention=long 'node.zones={a,b}' 'node.zones={a,a,b}' node.settings.preferredSite=a 'node.settings.site=a\,b' \
+    restore.takeOver=true 'restore.shards={1}' 'restore.extraArgs={--dry-run}' \
     fix.service.externalTrafficPolicy=Local gateway.restoredAt=yesterday setup.gatewayParticipant=OPERATOR; do
     name=${value%%=*}
     refuses "${name##*.}" ex "$chart" "${key[@]}" --set "$value"
@@ -128,4 +155,4 @@ docker-compose --file compose.yaml config | sed -n '/^  binary:/,/^  [a-z]/p' >"
 has 1 'host_ip: 127.0.0.1' compose-binary
 has 0 'source: .*keys$\|allow-plain' compose-binary
 
-sed -n 's/^ *\(args\|command\): \(\[".*\]\)$/\2/p' "$out"/{default,all,least}.yaml compose.yaml | sort -u >"$out/commands.jsonl"
+sed -n 's/^ *\(args\|command\): \(\[".*\]\)$/\2/p' "$out"/{default,all,least,takeover}.yaml compose.yaml | sort -u >"$out/commands.jsonl"

@@ -56,6 +56,10 @@ node:
   storage: {size: 100Gi, className: ""}
   # `required` gives each member of a shard a machine of its own. `preferred` lets them share one.
   antiAffinity: required
+  # Three or more values of the machines' label topology.kubernetes.io/zone. None gets a majority, and the first two are
+  # filled first: five members run 2+2+1. Each takes its zone as its `site`, and `settings.preferredSite` may name one.
+  # Empty spreads the members over any zones, where that is possible.
+  zones: []
   # How long a new node must be ready before an update stops the next. Keep it above the time for which
   # the cluster caches DNS answers, usually 30 s, so that all members and clients know its new address.
   minReadySeconds: 45
@@ -146,6 +150,19 @@ backup:
   resources:
     requests: {cpu: 100m, memory: 1Gi}
     limits: {memory: 1Gi}
+
+# Fills the members' empty claims from a backup. See "A restore" in docs/operating/deployment.md.
+restore:
+  # A name that no earlier restore had, such as march-1. Empty for no restore.
+  id: ""
+  # Starts with the market closed, and fences the old site. Leave it off for a drill.
+  takeOver: false
+  # A ReadWriteMany claim with the directory `backup`. {shard} stands for the shard's number. Empty for the release's own.
+  claim: ""
+  # Empty for all.
+  shards: []
+  # For `tally backup restore`, such as --keep=200G.
+  extraArgs: []
 
 seal:
   enabled: true

@@ -40,9 +40,15 @@ spec:
   {{- end }}
 {{- end }}
 
-{{/* Keeps the pods of a component and shard on different machines: if possible, or with `isRequired` always. */}}
+{{/*
+Keeps the pods of a component and shard on different machines: if possible, or with `isRequired` always. With `zones`,
+they fill the first two before the others.
+*/}}
 {{- define "tallystick.antiAffinity" -}}
 affinity:
+  {{- with .zones }}
+  {{- include "tallystick.zoneAffinity" (dict "required" . "preferred" (slice . 0 2)) | nindent 2 }}
+  {{- end }}
   podAntiAffinity:
     {{- if .isRequired }}
     requiredDuringSchedulingIgnoredDuringExecution:
@@ -52,7 +58,7 @@ affinity:
             {{- include "tallystick.selector" . | nindent 12 }}
     {{- end }}
     preferredDuringSchedulingIgnoredDuringExecution:
-      {{- range list "kubernetes.io/hostname" "topology.kubernetes.io/zone" }}
+      {{- range list "kubernetes.io/hostname" (empty .zones | ternary "topology.kubernetes.io/zone" "") | compact }}
       - weight: 100
         podAffinityTerm:
           topologyKey: {{ . }}
@@ -190,14 +196,14 @@ readinessProbe:
 {{- and .readsBackup $values.backup.enabled $values.backup.shared | empty | ternary list $shards | toJson -}}
 {{- end }}
 
-{{/* The start of a Deployment. With `hasClaim`, the old pod stops before the new one starts. */}}
+{{/* The start of a Deployment. With `hasClaim`, the old pod stops before the new one starts. With `isStopped`, it has no pod. */}}
 {{- define "tallystick.deployment" -}}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   {{- include "tallystick.metadata" . | nindent 2 }}
 spec:
-  replicas: {{ .hasClaim | default false | ternary 1 (.values.replicas | default 1) }}
+  replicas: {{ if .isStopped }}0{{ else }}{{ .hasClaim | default false | ternary 1 (.values.replicas | default 1) }}{{ end }}
   strategy:
     {{- if .hasClaim }}
     type: Recreate

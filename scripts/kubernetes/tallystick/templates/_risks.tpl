@@ -1,5 +1,8 @@
 {{/* A line of warning for each set of values that are unsafe together. */}}
 {{- define "tallystick.risks" -}}
+{{- if (.Values.restore).id }}
+WARNING: while restore.id is set, backup and seal are stopped, and a lost volume would be filled with old data. Once all members are ready, upgrade with --set restore.id=,restore.takeOver=false.
+{{- end }}
 {{- range $name := list "node" "gateway" "fix" "binary" "feed" "backup" "seal" "relay" }}
 {{- $values := get $.Values $name | default dict }}
 {{- if and $values (dig "enabled" true $values) (or (ne $name "relay") (gt (int $.Values.shards) 1)) }}

@@ -13,5 +13,6 @@
 {{- if lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-shard-%d" .Release.Name (int .Values.shards)) }}
 {{- fail (printf "shards cannot shrink: shard %d exists, and its instruments and money would be gone" (int .Values.shards)) }}
 {{- end }}
+{{- include "tallystick.restoreChecks" . }}
 {{- /* `helm template` prints no notes, so the warnings are also comments of the manifest. */}}
 {{- include "tallystick.risks" . | replace "WARNING" "# WARNING" }}

@@ -18,4 +18,8 @@ data:
     {{- include "tallystick.shardFile" $part | trim | nindent 4 }}
   node.properties: |
     {{- include "tallystick.nodeSettings" $part | nindent 4 }}
+  {{- if include "tallystick.learnsSite" $ }}
+  LearnSite.java: |
+    {{- $.Files.Get "files/LearnSite.java" | trim | nindent 4 }}
+  {{- end }}
 {{- end }}

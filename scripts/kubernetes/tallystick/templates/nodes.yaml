@@ -2,7 +2,10 @@
 {{- $values := $.Values.node }}
 {{- $part := dict "root" $ "component" "node" "shard" $shard "values" $values "keys" (list "nodes.key") }}
 {{- $_ := set $part "isRequired" (eq $values.antiAffinity "required") }}
-{{- $_ = set $part "args" (list "node" "run" "/etc/tallystick/node.properties") }}
+{{- $_ = set $part "zones" $values.zones }}
+{{- $learnsSite := include "tallystick.learnsSite" $ }}
+{{- $restoreId := include "tallystick.restoreId" $part }}
+{{- $_ = set $part "args" (list "node" "run" (empty $learnsSite | ternary "/etc/tallystick/node.properties" "/tmp/node.properties")) }}
 {{- $index := dict "fieldRef" (dict "fieldPath" "metadata.labels['apps.kubernetes.io/pod-index']") }}
 {{- $_ = set $part "env" (list (dict "name" "TALLYSTICK_MEMBER_ID" "valueFrom" $index)) }}
 {{- $port := include "tallystick.port" $part | int }}
@@ -28,6 +31,9 @@ metadata:
   {{- include "tallystick.metadata" $part | nindent 2 }}
   annotations:
     tallystick.org/members: {{ $values.replicas | quote }}
+    {{- with $restoreId }}
+    tallystick.org/restore: {{ quote . }}
+    {{- end }}
 spec:
   serviceName: {{ include "tallystick.name" $part }}
   replicas: {{ $values.replicas }}
@@ -44,6 +50,15 @@ spec:
       priorityClassName: {{ . | quote }}
       {{- end }}
       {{- include "tallystick.antiAffinity" $part | nindent 6 }}
+      {{- include "tallystick.spread" $part | nindent 6 }}
+      {{- if $learnsSite }}
+      serviceAccountName: {{ include "tallystick.name" (dict "root" $ "component" "site") }}
+      {{- end }}
+      {{- if or $learnsSite $restoreId }}
+      initContainers:
+        {{- if $learnsSite }}{{ include "tallystick.siteContainer" $part | nindent 8 }}{{ end }}
+        {{- if $restoreId }}{{ include "tallystick.restoreContainer" $part | nindent 8 }}{{ end }}
+      {{- end }}
       containers:
         - {{ include "tallystick.container" $part | indent 10 | trim }}
           ports:
@@ -53,6 +68,8 @@ spec:
           {{- include "tallystick.probes" (dict "port" "metrics") | nindent 10 }}
       volumes:
         {{- include "tallystick.volumes" $part | nindent 8 }}
+        {{- if $learnsSite }}{{ include "tallystick.siteVolume" $part | nindent 8 }}{{ end }}
+        {{- if $restoreId }}{{ include "tallystick.restoreVolume" $part | nindent 8 }}{{ end }}
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim

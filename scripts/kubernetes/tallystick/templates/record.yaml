@@ -3,10 +3,16 @@
 {{- if or $backup.enabled $seal.enabled }}
 {{- range $shard := until (int .Values.shards) }}
 {{- $part := dict "root" $ "component" "record" "shard" $shard "values" dict "hasClaim" true }}
+{{- /* The backup must not grow before the last member has read it. */}}
+{{- $_ := set $part "isStopped" (include "tallystick.restoreId" $part) }}
 {{- $members := printf "--members=%s" (include "tallystick.members" $part) }}
 {{- $keys := list "reader.key" }}
 ---
 {{ include "tallystick.deployment" $part }}
+      {{- with $.Values.node.zones }}
+      affinity:
+        {{- include "tallystick.zoneAffinity" (dict "preferred" (slice . 2)) | nindent 8 }}
+      {{- end }}
       containers:
         {{- if $backup.enabled }}
         {{- $args := list "backup" "create" "--follow" "--follow-restores" "--merge" $members "--to=/data/backup" "--metrics=0.0.0.0:9100" "--open-network" }}
