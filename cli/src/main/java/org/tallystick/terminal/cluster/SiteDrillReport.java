@@ -121,7 +121,9 @@ final class SiteDrillReport implements ClusterTorture.Listener {
         json.put("rows", run.rows()).put("trades", run.trades()).put("events", run.lastEventSeq());
         say("%,d rows, %,d trades, %,d events", run.rows(), run.trades(), run.lastEventSeq());
         ClusterViewCommands.Verify.lines(outcome.nodes()).forEach(line -> say("%s", line));
-        say("market hash %s, the engine alone has %s", run.marketHash(), outcome.engine().marketHash());
+        say(
+                "market hash %s, the engine alone has %s",
+                run.marketHash(), outcome.engine().marketHash());
         outcome.doubts().forEach(this::doubt);
     }
 

@@ -49,7 +49,8 @@ final class SiteDrillCommandTest {
         assumeFalse(report.has("skipped"), () -> "no network can be made here: " + report.get("skipped"));
         assertEquals(ExitCodes.DONE, exitCode, () -> out + "\n" + err);
         JsonNode steps = report.get("steps");
-        assertEquals(List.of("all-up", "cut-off", "killed", "rejoining", "handed-over"), steps.findValuesAsText("state"));
+        assertEquals(
+                List.of("all-up", "cut-off", "killed", "rejoining", "handed-over"), steps.findValuesAsText("state"));
         assertNotEquals("a", steps.at("/1/leaderSite").asText());
         assertEquals(2, steps.at("/3/rejoinedNs").size());
         for (JsonNode step : steps) {
@@ -60,7 +61,14 @@ final class SiteDrillCommandTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "--delays=1,10", "--delays=-1", "--sites=d", "--sites=,", "--outages=flood", "--rate=0", "--hold=0s", "--set=preferredSite=b"
+                "--delays=1,10",
+                "--delays=-1",
+                "--sites=d",
+                "--sites=,",
+                "--outages=flood",
+                "--rate=0",
+                "--hold=0s",
+                "--set=preferredSite=b"
             })
     void shouldRejectABadOption(String option) {
         assertEquals(ExitCodes.WRONG_USAGE, drill(option));

@@ -158,7 +158,8 @@ public final class ClusterTorture implements AutoCloseable {
                 LocalClusterConfig.builder(folder).nodes(terms.nodes).durability(terms.durability);
         if (!terms.kinds.isEmpty()) {
             faults = new Faults(terms.kinds, terms.nodes, folder);
-            (drill == null ? Map.of(NodeSettings.Key.HEARTBEAT_TIMEOUT.text, "1s") : SiteDrill.settings()).forEach(config::setting);
+            (drill == null ? Map.of(NodeSettings.Key.HEARTBEAT_TIMEOUT.text, "1s") : SiteDrill.settings())
+                    .forEach(config::setting);
             config.setting(NodeSettings.Key.OPEN_NETWORK.text, Boolean.toString(faults.hasNetwork()))
                     .hosts(IntStream.range(0, terms.nodes)
                             .mapToObj(faults::host)
@@ -168,7 +169,11 @@ public final class ClusterTorture implements AutoCloseable {
         cluster = LocalCluster.prepare(config.build());
         for (FaultKind kind : terms.kinds) {
             try {
-                plan.addAll(drill == null ? faults.of(kind, cluster) : new SiteOutages(drill, cluster, faults.network(), client, listener::onStep).prepare());
+                plan.addAll(
+                        drill == null
+                                ? faults.of(kind, cluster)
+                                : new SiteOutages(drill, cluster, faults.network(), client, listener::onStep)
+                                        .prepare());
             } catch (SystemProgram.RefusedException e) {
                 listener.onSkipped(kind, e.getMessage());
             }
@@ -223,8 +228,9 @@ public final class ClusterTorture implements AutoCloseable {
     }
 
     private FlowRun makeFlow() throws IOException {
-        long seconds = SECONDS_A_FAULT + (drill == null ? 0 : 3 * drill.hold().toSeconds());
-        long rows = plan.size() * seconds * terms.ratePerSecond;
+        long seconds = plan.size() * SECONDS_A_FAULT
+                + (drill == null ? 0 : drill.plannedWaits(cluster).toSeconds());
+        long rows = seconds * terms.ratePerSecond;
         Path flow = out.resolve("flow.csv");
         return new FlowRun(flow, new FlowGenerator(FlowProfile.EQUITY, rows, 1).write(flow), out, 0);
     }

@@ -1,6 +1,7 @@
 package org.tallystick.flow.fault;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -9,6 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.tallystick.node.NodeSettings;
+import org.tallystick.node.consensus.HandoverBackoff;
+import org.tallystick.node.local.LocalCluster;
 
 /**
  * A plan for a {@link ClusterTorture}: five nodes at three sites, which fail in turn. The client has the delays of the
@@ -84,6 +87,19 @@ public record SiteDrill(List<Integer> oneWayMs, List<Site> sites, List<Outage> o
             Duration pause,
             Histogram roundTripsNs,
             SortedMap<Integer, Duration> rejoined) {}
+
+    /** The sum of the waits before all handovers: one at the start, and one after each outage of the preferred site. */
+    Duration handoverWaits(LocalCluster cluster) {
+        int timeouts = IntStream.rangeClosed(0, Collections.frequency(sites, PREFERRED) * outages.size())
+                .map(HandoverBackoff::waitTimeouts)
+                .sum();
+        return cluster.nodes().get(0).config().heartbeatTimeout().multipliedBy(timeouts);
+    }
+
+    /** The time that the drill spends measuring, in up to three states for each outage, and waiting for handovers. */
+    Duration plannedWaits(LocalCluster cluster) {
+        return hold.multipliedBy(1 + 3L * sites.size() * outages.size()).plus(handoverWaits(cluster));
+    }
 
     /** The node settings that describe the layout. */
     public static Map<String, String> settings() {

@@ -2,6 +2,7 @@ package org.tallystick.flow.fault;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -84,7 +85,7 @@ final class SiteOutages {
     private void lose(State state, Site site, Consumer<List<Integer>> strike) {
         changedNs = System.nanoTime();
         strike.accept(site.nodes());
-        await(status -> !leadsAt(site), () -> "no leader was elected without site " + site);
+        await(TIMEOUT, status -> !leadsAt(site), () -> "no leader was elected without site " + site);
         hold(state, site);
     }
 
@@ -94,12 +95,7 @@ final class SiteOutages {
         network.heal();
         cluster.start(killed);
         killed.clear();
-        SortedMap<Integer, Duration> rejoined = awaitRejoin(site);
-        Duration reached = sinceChange();
-        // If the handover has not waited for the last node, its pause still belongs to the next step.
-        boolean isHandedOver = needsHandover && leadsAt(SiteDrill.PREFERRED);
-        awaitTrading();
-        report(State.REJOINING, site, reached, isHandedOver ? Duration.ZERO : times.takePause(), rejoined);
+        rejoin(site, needsHandover);
         needsHandover |= !leadsAt(SiteDrill.PREFERRED);
         awaitPreferredLeader();
         hold(needsHandover ? State.HANDED_OVER : State.ALL_UP, site);
@@ -107,11 +103,17 @@ final class SiteOutages {
     }
 
     /** A node that has not noticed its outage still looks like a follower, so it must also have what it missed. */
-    private SortedMap<Integer, Duration> awaitRejoin(Site site) {
+    private void rejoin(Site site, boolean needsHandover) {
+        List<Duration> pauses = new ArrayList<>(List.of(times.takePause()));
         long missedPosition = leader.commitPosition();
         SortedMap<Integer, Duration> rejoined = new TreeMap<>();
         await(
+                TIMEOUT,
                 status -> {
+                    // If the handover does not wait for the last node, its pause still belongs to the next step.
+                    if (!needsHandover || !leadsAt(SiteDrill.PREFERRED)) {
+                        pauses.add(times.takePause());
+                    }
                     for (int id : site.nodes()) {
                         if (status.takesPart(id) && status.nodes().get(id).commitPosition() > missedPosition) {
                             rejoined.putIfAbsent(id, sinceChange());
@@ -123,7 +125,8 @@ final class SiteOutages {
                         + site.nodes().stream()
                                 .filter(id -> !rejoined.containsKey(id))
                                 .toList() + " of site " + site + " did not rejoin");
-        return rejoined;
+        awaitTrading();
+        report(State.REJOINING, site, Collections.max(rejoined.values()), Collections.max(pauses), rejoined);
     }
 
     private void hold(State state, Site site) {
@@ -134,11 +137,12 @@ final class SiteOutages {
         times.takeRoundTripsNs();
         Waiting.until(drill.hold(), () -> false);
         awaitTrading();
-        await(status -> true, () -> "no leader was elected");
+        await(TIMEOUT, status -> true, () -> "no leader was elected");
         report(state, site, reached, times.takePause(), new TreeMap<>());
     }
 
-    private void report(State state, Site site, Duration reached, Duration pause, SortedMap<Integer, Duration> rejoined) {
+    private void report(
+            State state, Site site, Duration reached, Duration pause, SortedMap<Integer, Duration> rejoined) {
         long terms = leader.term() - reportedTerm;
         reportedTerm = leader.term();
         listener.accept(new Step(state, site, leader.id(), terms, reached, pause, times.takeRoundTripsNs(), rejoined));
@@ -153,18 +157,21 @@ final class SiteOutages {
     }
 
     private void awaitPreferredLeader() {
-        await(status -> leadsAt(SiteDrill.PREFERRED), () -> "leadership did not return to site " + SiteDrill.PREFERRED);
+        await(
+                TIMEOUT.plus(drill.handoverWaits(cluster)),
+                status -> leadsAt(SiteDrill.PREFERRED),
+                () -> "leadership did not return to site " + SiteDrill.PREFERRED);
     }
 
     private void awaitTrading() {
         if (!times.awaitNextOrder(TIMEOUT)) {
-            throw timedOut("no new order was acknowledged");
+            throw timedOut("no new order was acknowledged", TIMEOUT);
         }
     }
 
     /** Waits for a leader under which a condition holds, and notes it in {@link #leader}. */
-    private void await(Predicate<ClusterStatus> condition, Supplier<String> failure) {
-        boolean isMet = Waiting.until(TIMEOUT, () -> {
+    private void await(Duration timeout, Predicate<ClusterStatus> condition, Supplier<String> failure) {
+        boolean isMet = Waiting.until(timeout, () -> {
             ClusterStatus status = cluster.glance();
             for (NodeStatus node : status.nodes()) {
                 if (!node.isRunning() && !killed.contains(node.id())) {
@@ -176,11 +183,11 @@ final class SiteOutages {
             return status.leader().isPresent() && condition.test(status);
         });
         if (!isMet) {
-            throw timedOut(failure.get());
+            throw timedOut(failure.get(), timeout);
         }
     }
 
-    private static IllegalStateException timedOut(String failure) {
-        return new IllegalStateException(failure + " within " + TIMEOUT.toSeconds() + " s");
+    private static IllegalStateException timedOut(String failure, Duration timeout) {
+        return new IllegalStateException(failure + " within " + timeout.toSeconds() + " s");
     }
 }

@@ -4,7 +4,7 @@ package org.tallystick.node.consensus;
  * Makes each handover wait longer while earlier ones have not lasted. Both counts only grow, and members take the greatest that
  * they hear of, so the backoff survives a change of leader and the restart of a site.
  */
-final class HandoverBackoff {
+public final class HandoverBackoff {
     /** In heartbeat timeouts: how long a successor must have been healthy. */
     private static final int SHORTEST_WAIT = 10;
 
@@ -16,6 +16,10 @@ final class HandoverBackoff {
     long attempts;
     long forgiven;
 
+    HandoverBackoff() {
+        // Other packages use only the static method.
+    }
+
     void merge(long otherAttempts, long otherForgiven) {
         attempts = Math.max(attempts, otherAttempts);
         forgiven = Math.max(forgiven, otherForgiven);
@@ -23,7 +27,12 @@ final class HandoverBackoff {
 
     /** In heartbeat timeouts. One relapse is free, since a rolling restart causes one. */
     int waitTimeouts() {
-        return SHORTEST_WAIT << Math.max(0, Math.min(MOST_DOUBLINGS, attempts - forgiven - 1));
+        return waitTimeouts(attempts - forgiven);
+    }
+
+    /** In heartbeat timeouts: the wait after so many handovers that have not lasted. */
+    public static int waitTimeouts(long relapses) {
+        return SHORTEST_WAIT << Math.max(0, Math.min(MOST_DOUBLINGS, relapses - 1));
     }
 
     boolean isActive() {
