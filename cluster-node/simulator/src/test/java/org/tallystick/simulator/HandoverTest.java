@@ -105,6 +105,28 @@ class HandoverTest {
     }
 
     @Test
+    void shouldNotDeposeTheLeaderWhenASiteReadsTheElectionThatItMissed() {
+        for (int seed = 0; seed < 10; seed++) {
+            startElsewhere(seed, Sites.AGREED);
+            await(() -> isLeaderPreferred() && cluster.hasRecovered());
+            for (Member inside : preferred()) {
+                for (int outside = preferred().size(); outside < cluster.members.size(); outside++) {
+                    cluster.network.disturb(inside.id, outside, Network.Trouble.HELD, FOREVER);
+                    cluster.network.disturb(outside, inside.id, Network.Trouble.HELD, FOREVER);
+                }
+            }
+            cluster.runFor(3 * HEARTBEAT_TICKS);
+            await(() -> cluster.leader() != null);
+            long term = cluster.leader().leaderTerm();
+
+            cluster.heal();
+            await(cluster::hasRecovered);
+
+            assertEquals(term, cluster.leader().leaderTerm(), "seed " + seed);
+        }
+    }
+
+    @Test
     void shouldWaitForASiteThatLags() {
         startElsewhere(1, Sites.AGREED);
         preferred().forEach(member -> member.diskHeldUntil = FOREVER);

@@ -27,6 +27,8 @@ final class Succession {
     private long noticeNs = SiteMember.NEVER;
 
     private ElectionState lastState;
+    private long canvassBeganNs;
+    private long isolatedNs = SiteMember.NEVER;
 
     Succession(
             ConsensusModule.Context context,
@@ -74,7 +76,31 @@ final class Succession {
         } else if (state == ElectionState.NOMINATE && adoption.knownTerm() == adoption.listedTerm()) {
             favour(favourite(nowNs));
         }
+        if (state == ElectionState.CANVASS) {
+            listenAfterIsolation(nowNs);
+        }
         lastState = state;
+    }
+
+    /**
+     * When a link returns, Aeron retransmits the canvasses of an election that is long over. A member that stood on them would
+     * depose the winner, whose announcement is further back in the queue.
+     */
+    private void listenAfterIsolation(long nowNs) {
+        long patienceNs = context.leaderHeartbeatTimeoutNs() / 2;
+        if (lastState != ElectionState.CANVASS) {
+            canvassBeganNs = nowNs;
+        }
+        int heard = 0;
+        for (ClusterMember member : aeron.members) {
+            heard += hasCanvassed(member) ? 1 : 0;
+        }
+        if (heard <= members.length / 2 && nowNs - canvassBeganNs > patienceNs && !isStarting(aeron.self)) {
+            isolatedNs = nowNs;
+        }
+        if (nowNs - isolatedNs < patienceNs) {
+            aeron.self.leadershipTermId(ClockGuard.HOPELESS_TERM);
+        }
     }
 
     private void hurry(ElectionState state) {
