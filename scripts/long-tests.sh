@@ -59,7 +59,7 @@ part cpp-example 2 'the C++ example, built from the archive' 'mvn -B package -Ds
 part wireguard 2 "the manual's firewall and tunnel (root, WireGuard)" scripts/check-wireguard.sh
 part namespaces 3 'benchmarks of a cluster in network namespaces, directly and over TLS (root)' \
     scripts/bench-namespaces.sh $out/namespaces "'rtt --rate 2000 --rounds 1'"
-part kubernetes 12 'the Helm chart on a real API server (root, micromamba)' \
+part kubernetes 17 'the Helm chart on a real API server (root, micromamba)' \
     'mvn -B package -DskipTests && scripts/kubernetes/trial'
 
 list() {

@@ -24,6 +24,7 @@ class Release:
         self._api = api
         self._kubelet = kubelet
         self._folder = folder
+        self._options: list[str] = []
 
     def install(self, shards: int, values: list[Path]) -> None:
         keys = {f"{name}.key": self._new_key(name) for name in ("nodes", "gateway", "reader", "seal", "relay", "purge")}
@@ -32,7 +33,11 @@ class Release:
         self._secret(f"{NAME}-tls", self._new_key_store())
         public = re.findall("[0-9a-f]{64}", self.tally_here("keys", "show", self._folder / "operator.key"))[0]
         files = [f"--values={file}" for file in [HERE / "trial-values.yaml", *values]]
-        self._helm("install", *files, f"--set=shards={shards}", f"--set-string=keys.bootstrap[0]={public}")
+        self._options = [*files, f"--set=shards={shards}", f"--set-string=keys.bootstrap[0]={public}"]
+        self._helm("install", *self._options)
+
+    def reinstall(self, *options: str) -> None:
+        self._helm("install", *self._options, *options)
 
     def upgrade(self, *options: str) -> None:
         self._helm("upgrade", "--reuse-values", *options)

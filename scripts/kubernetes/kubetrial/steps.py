@@ -44,6 +44,7 @@ def run(folder: Path, port: int, shards: int, values: list[Path]) -> None:
         trial.step("evict two members", trial.evict)
         trial.step("find every acknowledged order", trial.find_orders)
         trial.step("uninstall, and compare the records", trial.compare_records)
+        trial.step("lose all members' volumes, and take over", trial.take_over)
     except TrialError:
         print("The last answers to probes:", *kubelet.answers(), *kubelet.mishaps, sep="\n  ", file=sys.stderr)
         raise
@@ -181,6 +182,29 @@ class Trial:
             seal = self._volume(f"{NAME}-seal-{shard}") / "seal"
             self._release.tally_here("log", "verify", *(f"--dir={each}" for each in folders), f"--seal={seal}")
         return f"nodes, backup and seal agree; {sum(events):.0f} events"
+
+    def take_over(self) -> str:
+        def claims() -> list[str]:
+            found = (claim["metadata"]["name"] for claim in self._api.items("persistentvolumeclaims"))
+            return [name for name in found if name.startswith("data-")]
+
+        for claim in claims():
+            self._api.send("DELETE", f"persistentvolumeclaims/{claim}")
+        wait_for("the claims to go", lambda: not claims())
+        source = f'--set-json=restore.claim="{NAME}-backup-{{shard}}"'
+        self._release.reinstall("--set=restore.id=trial,restore.takeOver=true", source)
+        self.delete(leads=False)
+        self._release.upgrade("--set=restore.id=,restore.takeOver=false")
+        order = f"order sell 100 {self._symbols[self._shard]} at 10.05 --as ALICE".split()
+        try:
+            self._release.tally(*order)
+        except TrialError as failure:
+            require("closed" in str(failure).lower(), str(failure))
+        else:
+            raise TrialError("the market was open after the takeover")
+        self._release.tally("cluster", "open")
+        self._release.tally(*order)
+        return "closed until it was opened"
 
     def _await_same_events(self, shard: int) -> float:
         nodes = self._release.pods("node", shard)
