@@ -1,5 +1,7 @@
 package org.tallystick.engine;
 
+import org.tallystick.codecs.entry.RetirementEncoder;
+import org.tallystick.codecs.entry.OpenRequestEncoder;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static org.tallystick.codecs.CommandValidator.ABSENT;
 
@@ -200,7 +202,21 @@ final class EngineFixture {
         return newTerm();
     }
 
-    EngineFixture newTerm() {
+    EngineFixture takeOver(long takeoverId) {
+long at = nextPosition(); long now = timeNs;
+log.add(engine -> engine.onRestore(now, at, false, takeoverId));
+return newTerm();
+}
+
+EngineFixture openSite(boolean keepsOrders) {
+return send(new OpenRequestEncoder().wrapAndApplyHeader(buffer, 0, header).keepOrders((short) (keepsOrders ? 1 : 0)).encodedLength());
+}
+
+void retire(long connectionId, long clusterId, long takeoverId) {
+send(connectionId, new RetirementEncoder().wrapAndApplyHeader(buffer, 0, header).clusterId(clusterId).takeoverId(takeoverId).restoredSeq(1).encodedLength());
+}
+
+EngineFixture newTerm() {
         long at = nextPosition();
         long now = timeNs;
         log.add(engine -> engine.onNewTerm(now, at));
