@@ -112,6 +112,9 @@ tests:
       - {series: 'tallystick_deleveragings_total{shard="1",member="1"}', values: 3x40}
       - {series: 'tallystick_bound_trader_references_ratio{shard="0",member="0"}', values: 0.9x40}
       - {series: 'tallystick_reference_ranges_forgotten_total{shard="0",member="0"}', values: 0x25 1x15}
+      - {series: 'tallystick_site_state{shard="0",member="0"}', values: 3x40}
+      - {series: 'tallystick_site_fenced{shard="0",member="0"}', values: 0x40}
+      - {series: 'tallystick_leader_at_preferred_site{shard="0",member="0"}', values: 0x40}
       - {series: 'tallystick_money_held{shard="0",member="0"}', values: 1x40}
       - {series: 'tallystick_shard_differences{shard="0",member="0"}', values: 2x40}
     promql_expr_test:
@@ -124,6 +127,8 @@ tests:
           - {labels: '{alertname="TallystickDeleveraging",shard="0"}', value: 1}
           - {labels: '{alertname="TallystickReferencesNearCapacity",shard="0"}', value: 1}
           - {labels: '{alertname="TallystickReferencesForgotten",shard="0"}', value: 1}
+          - {labels: '{alertname="TallystickSiteNotOpen",shard="0"}', value: 1}
+          - {labels: '{alertname="TallystickLeaderNotAtPreferredSite",shard="0"}', value: 1}
           - {labels: '{alertname="TallystickMoneyHeld",shard="0"}', value: 1}
           - {labels: '{alertname="TallystickTransfersNotBooked",shard="0"}', value: 1}
 

@@ -356,6 +356,16 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations: {summary: "Old payment references were forgotten, so a repeat would be booked again. The events ReferencesForgotten name them."}
+      - alert: TallystickSiteNotOpen
+        expr: max by (namespace, exchange, shard) (tallystick_site_state + tallystick_site_fenced) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "This site is closed after a takeover, or another has taken over. 'tally cluster status' says which."}
+      - alert: TallystickLeaderNotAtPreferredSite
+        expr: min by (namespace, exchange, shard) (tallystick_leader_at_preferred_site) == 0
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "The leader is at another site, so orders take longer. 'tally cluster status' says why."}
       - alert: TallystickMoneyHeld
         expr: max by (namespace, exchange, shard) (tallystick_money_held) > 0
         for: 1m

@@ -185,7 +185,7 @@ final class BackupCreateCommand extends TallyCommand {
     }
 
     /** A retired site must not even take the backup's lock, which the new site needs. */
-    private MarkCourier courier() {
+    private MarkCourier courier() throws IOException {
         ShardFile.Entry named = named();
         MarkCourier courier = new MarkCourier(
                 to,
@@ -196,6 +196,9 @@ final class BackupCreateCommand extends TallyCommand {
                                 : LocalCluster.open(named.cluster()).members(),
                 this::warn);
         courier.deliver();
+        for (Path folder : nodeFolders(named == null ? null : named.cluster())) {
+            courier.readVerdict(folder);
+        }
         courier.checkNotRetired();
         return courier;
     }
@@ -310,16 +313,20 @@ final class BackupCreateCommand extends TallyCommand {
                 gateway == null && local != null ? SettingFiles.rootOf(local).resolve(SettingFiles.GATEWAY) : gateway);
     }
 
+    private List<Path> nodeFolders(Path local) {
+        return local == null
+                ? dirs
+                : LocalCluster.open(local).nodes().stream()
+                        .map(LocalNode::folder)
+                        .toList();
+    }
+
     private BackupSources sources(Path seal) {
         ShardFile.Entry named = named();
         Path local = named == null ? null : named.cluster();
         // A folder that was named by mistake is rejected before the backup folder is created.
         dirs.forEach(NodeFolder::open);
-        List<Path> folders = local == null
-                ? dirs
-                : LocalCluster.open(local).nodes().stream()
-                        .map(LocalNode::folder)
-                        .toList();
+        List<Path> folders = nodeFolders(local);
         for (Path folder : folders) {
             HighWaterMark mark = seal == null || !Files.isDirectory(folder)
                     ? null

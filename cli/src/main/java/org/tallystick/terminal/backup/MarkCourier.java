@@ -1,5 +1,7 @@
 package org.tallystick.terminal.backup;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +15,7 @@ import org.tallystick.node.Member;
 import org.tallystick.node.access.Fence;
 import org.tallystick.node.access.TakeoverMark;
 import org.tallystick.node.status.RemoteCluster;
+import org.tallystick.node.status.TakeoverWatch;
 import org.tallystick.node.storage.StorageException;
 
 /** Shows the marks of takeovers in a backup to a cluster's members, who alone can judge them. */
@@ -41,6 +44,17 @@ public final class MarkCourier implements AutoCloseable {
             }
         });
         return retiring != null;
+    }
+
+    /** A node that is stopped cannot answer, but has noted its verdict. */
+    void readVerdict(Path nodeFolder) throws IOException {
+        Path note = nodeFolder.resolve(TakeoverWatch.RETIRED_NOTE);
+        String id = Files.exists(note) ? Files.readString(note) : "";
+        for (TakeoverMark mark : TakeoverMark.readAll(backup, this::warn).values()) {
+            if (Long.toString(mark.id()).equals(id)) {
+                retiring = mark;
+            }
+        }
     }
 
     private void onVerdict(Path file, TakeoverMark mark, Fence.Verdict verdict) {

@@ -142,7 +142,9 @@ final class Takeover {
     private void findOldMembers() {
         oldMembers.addAll(options.oldMembers());
         if (!plan.saved.members.isEmpty()) {
-            oldMembers.addAll(Member.parse(plan.saved.members));
+            List<Member> last = Member.parse(plan.saved.members);
+            checkApart(last);
+            oldMembers.addAll(last);
         }
         for (TakeoverMark mark : earlier) {
             if (begun == null || mark.id() != begun.id()) {
@@ -155,6 +157,16 @@ final class Takeover {
                     "the backup does not name the old members, so nobody will call them. Name them with --old-members");
         }
         separateMembers.forEach(oldMembers::remove);
+    }
+
+    /** Raft's messages name no cluster. If all addresses are reused, no old member has one to return at. */
+    private void checkApart(List<Member> last) {
+        List<Member> reused = last.stream().filter(separateMembers::contains).toList();
+        if (!reused.isEmpty() && reused.size() < last.size()) {
+            throw new StorageException(
+                    "the old cluster also had the member " + reused.get(0)
+                            + ", so its lost members would draw that node into their elections when they return. Nothing was written. Give the new members other ports");
+        }
     }
 
     private void checkOldSiteLost() {

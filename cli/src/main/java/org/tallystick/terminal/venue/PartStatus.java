@@ -21,6 +21,7 @@ record PartStatus(
         Instant certificateExpiry,
         String note) {
     static final String UP = "up";
+    static final String RETIRED = "retired";
     static final String DOWN = "down";
     static final String LAGGING = "lagging";
     static final String DAMAGED = "damaged";

@@ -7,11 +7,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.tallystick.archive.internal.TextTable;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.terminal.console.CatchUpStatus;
 import org.tallystick.terminal.console.ClockStatus;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.SiteStatus;
+import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -24,7 +27,7 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:every part is up",
-            "1:a part is down, not ready or lagging",
+            "1:a part is down, not ready, lagging or retired",
             "2:usage error",
             "3:no part is running"
         },
@@ -45,7 +48,11 @@ final class VenueStatusCommand extends VenueJob {
                 .filter(each -> !each.isUp())
                 .map(each -> each.part().name())
                 .toList();
-        String state = isDown ? PartStatus.DOWN : troubled.isEmpty() ? PartStatus.UP : "degraded";
+        String state = isDown
+                ? PartStatus.DOWN
+                : watch.site == SiteState.RETIRED
+                        ? PartStatus.RETIRED
+                        : troubled.isEmpty() ? PartStatus.UP : "degraded";
         if (isJson) {
             report(json(venue, watch, state, parts).toString());
         } else {
@@ -69,7 +76,12 @@ final class VenueStatusCommand extends VenueJob {
                         .map(SiteStatus::new)
                         .ifPresent(sites -> sites.lines().forEach(line -> say("%s%s", name, line)));
             }
-            say("The venue is %s%s.", state, isDown || troubled.isEmpty() ? "" : ": " + String.join(", ", troubled));
+            if (watch.site != SiteState.RETIRED) {
+                say(
+                        "The venue is %s%s.",
+                        state, isDown || troubled.isEmpty() ? "" : ": " + String.join(", ", troubled));
+            }
+            Stream.ofNullable(adviceOn(watch.site)).forEach(this::report);
         }
         try {
             read().file
@@ -84,6 +96,7 @@ final class VenueStatusCommand extends VenueJob {
     private static ObjectNode json(Venue venue, VenueWatch watch, String state, List<PartStatus> parts) {
         ObjectNode all =
                 JsonNodeFactory.instance.objectNode().put("state", state).put("directory", venue.folder.toString());
+        all.put("siteState", PartStatus.DOWN.equals(state) ? null : Wording.word(watch.site));
         ArrayNode rows = all.putArray("parts");
         for (PartStatus each : parts) {
             Part part = each.part();

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.store.RowStore;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.gateway.common.DiskSpace;
 import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.LocalCluster;
@@ -29,12 +30,15 @@ import org.tallystick.terminal.desk.Wording;
 final class VenueWatch {
     private static final int MAX_AGE_SECONDS = 600;
 
+    final SiteState site;
+
     private final Venue venue;
     private final List<PartProcess> running;
     private final List<Optional<ClusterStatus>> clusters;
 
     VenueWatch(Venue venue) throws IOException {
         this.venue = venue;
+        site = venue.siteState();
         running = PartProcess.all(venue.folder);
         clusters = IntStream.range(0, venue.file.shards)
                 .mapToObj(shard -> venue.cluster(shard).map(LocalCluster::status))
@@ -181,9 +185,10 @@ final class VenueWatch {
         String obstacle = cluster.takesPart(node.id())
                 ? new PartProbe(venue.file.probeHost(), part.metricsPort()).obstacle()
                 : node.state() == NodeStatus.State.UP ? "it has no leader" : Wording.word(node.state());
+        String state = site == SiteState.RETIRED ? PartStatus.RETIRED : PartStatus.UP;
         return new PartStatus(
                 part,
-                obstacle == null ? node.isDamaged() ? PartStatus.DAMAGED : PartStatus.UP : PartStatus.NOT_READY,
+                obstacle == null ? node.isDamaged() ? PartStatus.DAMAGED : state : PartStatus.NOT_READY,
                 node.pid(),
                 behind(part.shard(), node.market().lastSeq()),
                 null,

@@ -1,7 +1,5 @@
 package org.tallystick.engine;
 
-import org.tallystick.codecs.entry.RetirementEncoder;
-import org.tallystick.codecs.entry.OpenRequestEncoder;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static org.tallystick.codecs.CommandValidator.ABSENT;
 
@@ -34,6 +32,7 @@ import org.tallystick.codecs.entry.NegotiateEncoder;
 import org.tallystick.codecs.entry.NewAlertEncoder;
 import org.tallystick.codecs.entry.NewOrderExtendedEncoder;
 import org.tallystick.codecs.entry.NewOrderSingleEncoder;
+import org.tallystick.codecs.entry.OpenRequestEncoder;
 import org.tallystick.codecs.entry.OrderCancelReplaceRequestEncoder;
 import org.tallystick.codecs.entry.OrderCancelRequestEncoder;
 import org.tallystick.codecs.entry.OrderEntryEncoder;
@@ -43,6 +42,7 @@ import org.tallystick.codecs.entry.OrderStatusRequestEncoder;
 import org.tallystick.codecs.entry.ParticipantDefinitionEncoder;
 import org.tallystick.codecs.entry.RequestKeyEncoder;
 import org.tallystick.codecs.entry.RequestNumberEncoder;
+import org.tallystick.codecs.entry.RetirementEncoder;
 import org.tallystick.codecs.entry.RetransmitRequestEncoder;
 import org.tallystick.codecs.entry.RulesUpgradeEncoder;
 import org.tallystick.codecs.entry.SequenceEncoder;
@@ -203,20 +203,31 @@ final class EngineFixture {
     }
 
     EngineFixture takeOver(long takeoverId) {
-long at = nextPosition(); long now = timeNs;
-log.add(engine -> engine.onRestore(now, at, false, takeoverId));
-return newTerm();
-}
+        long at = nextPosition();
+        long now = timeNs;
+        log.add(engine -> engine.onRestore(now, at, false, takeoverId));
+        return newTerm();
+    }
 
-EngineFixture openSite(boolean keepsOrders) {
-return send(new OpenRequestEncoder().wrapAndApplyHeader(buffer, 0, header).keepOrders((short) (keepsOrders ? 1 : 0)).encodedLength());
-}
+    EngineFixture openSite(boolean keepsOrders) {
+        return send(new OpenRequestEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .keepOrders((short) (keepsOrders ? 1 : 0))
+                .encodedLength());
+    }
 
-void retire(long connectionId, long clusterId, long takeoverId) {
-send(connectionId, new RetirementEncoder().wrapAndApplyHeader(buffer, 0, header).clusterId(clusterId).takeoverId(takeoverId).restoredSeq(1).encodedLength());
-}
+    void retire(long connectionId, long clusterId, long takeoverId) {
+        send(
+                connectionId,
+                new RetirementEncoder()
+                        .wrapAndApplyHeader(buffer, 0, header)
+                        .clusterId(clusterId)
+                        .takeoverId(takeoverId)
+                        .restoredSeq(1)
+                        .encodedLength());
+    }
 
-EngineFixture newTerm() {
+    EngineFixture newTerm() {
         long at = nextPosition();
         long now = timeNs;
         log.add(engine -> engine.onNewTerm(now, at));

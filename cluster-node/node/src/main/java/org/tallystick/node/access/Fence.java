@@ -36,7 +36,7 @@ public final class Fence {
     /** What a node makes of a mark. */
     public enum Verdict {
         RETIRED("it is retired"),
-        ACCEPTED("it takes no more commands, and retires as soon as it has a leader"),
+        ACCEPTED("it takes no more commands, and its leader will log the retirement"),
         UNDECIDED("it takes no commands until it has joined its cluster and checked the mark"),
         NOT_NEWER("it runs this takeover, or a later one"),
         OTHER_EXCHANGE("the mark is of another exchange or shard"),

@@ -30,6 +30,9 @@ public final class TakeoverWatch implements AutoCloseable {
     /** In a local cluster's directory: the path of its backup. */
     public static final String BACKUP_NOTE = "backup.path";
 
+    /** In a node's directory: the id of the takeover that has retired it, for tools that find the node stopped. */
+    public static final String RETIRED_NOTE = "retired.id";
+
     private static final long LOOK_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long VERDICT_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long CALL_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -151,7 +154,7 @@ public final class TakeoverWatch implements AutoCloseable {
             }
             if (undecided.size() < MOST_REMEMBERED) {
                 judge(trusted, source);
-                keep(trusted);
+                keep(trusted, false);
             }
         }
         return verdict;
@@ -171,14 +174,17 @@ public final class TakeoverWatch implements AutoCloseable {
             warn(TakeoverMark.ignored(source, verdict.text));
         } else if (verdict.retires()) {
             warn("this site is retired by " + mark + ". It takes no orders, and pays nothing out");
-            keep(mark);
+            keep(mark, true);
         }
     }
 
-    private void keep(TakeoverMark mark) {
+    private void keep(TakeoverMark mark, boolean retires) {
         try {
             if (!isClosed) {
                 mark.write(config.folder());
+                if (retires) {
+                    Files.writeString(config.folder().resolve(RETIRED_NOTE), Long.toString(mark.id()));
+                }
             }
         } catch (IOException e) {
             warn("cannot keep the mark of " + mark + " in " + config.folder());

@@ -226,7 +226,7 @@ final class MarketFromStateTest {
             saved.save(server.market);
             ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
             assertEquals(
-                    -2_135_297_178_635_256_857L,
+                    3_497_944_994_948_760_260L,
                     bytes.getLong(Long.BYTES),
                     "the tables have changed: SavedMarket must still read the files of every release");
 
