@@ -81,6 +81,7 @@ class VenueSimulatorTest {
                 counts,
                 Counts.OUTCOMES,
                 "purged events read from the backup",
+                "backup merged",
                 "report sent from the backlog",
                 "scheduled funding after a failover",
                 "scheduled funding after a restart",

@@ -39,7 +39,6 @@ final class BackupFolder {
     static final String DRAFTS = "drafts";
     static final String LOCK = "lock";
     static final String SUPERSEDED = "superseded";
-    static final String TAKEOVERS = "takeovers";
     static final String FRAMES = ".frames";
     static final String ZIP = ".zip";
     static final String GZIP = ".gz";
@@ -255,6 +254,11 @@ final class BackupFolder {
             RunRange range = range(run);
             ManifestFile file = kept.get(range);
             if (file == null) {
+                if (Files.notExists(manifestFile(range)) && Files.exists(formatMarker())) {
+                    throw damaged(
+                            manifestFile(range),
+                            "is missing, and no manifest in " + mergedFolder(run) + " holds that increment");
+                }
                 file = ManifestFile.read(manifestFile(range));
                 if (!file.range().equals(range)) {
                     throw damaged(

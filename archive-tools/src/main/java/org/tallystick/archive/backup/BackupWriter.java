@@ -18,6 +18,7 @@ import org.tallystick.archive.source.NodeLostException;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.source.Text;
 import org.tallystick.codecs.events.BlockEndedDecoder;
+import org.tallystick.node.access.TakeoverMark;
 import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.StorageException;
@@ -39,7 +40,7 @@ public final class BackupWriter implements AutoCloseable {
             BackupFolder.DRAFTS,
             BackupFolder.LOCK,
             BackupFolder.SUPERSEDED,
-            BackupFolder.TAKEOVERS,
+            TakeoverMark.FOLDER,
             "lost\\+found");
 
     private final BackupFolder folder;
@@ -401,7 +402,10 @@ public final class BackupWriter implements AutoCloseable {
             throw new StorageException(path + " is not a directory");
         }
         List<Path> foreign = BackupFolder.list(
-                path, Backup.isOne(path) ? "(?!(" + OWN_NAMES + ")$).*" : "(?!(lost\\+found|drafts|takeovers)$).*");
+                path,
+                Backup.isOne(path)
+                        ? "(?!(" + OWN_NAMES + ")$).*"
+                        : "(?!(lost\\+found|drafts|" + TakeoverMark.FOLDER + ")$).*");
         if (!foreign.isEmpty()) {
             throw new StorageException(path + " is not a backup and is not empty: it holds "
                     + foreign.get(0).getFileName() + ". Name an empty or a new folder");

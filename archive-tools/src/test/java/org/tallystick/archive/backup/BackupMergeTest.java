@@ -336,22 +336,33 @@ final class BackupMergeTest {
 
     @Test
     void shouldMergeAcrossDirectoriesButNotAcrossBlocks() throws IOException {
-        reset(plain.path());
-        BackupFolder folder = new BackupFolder(to());
+        BackupFolder folder = merged().folder;
+        // Renumbering the merged increment saves writing thousands.
         ManifestFile last = folder.read(RUNS);
+        Manifest first = last.manifest();
+        Manifest late = first;
+        while (late.run() < RunRange.BLOCK - 4) {
+            late = late.next("");
+        }
+        Files.write(
+                folder.manifestFile(new RunRange(1, late.run(), true)),
+                ManifestFile.bytes(
+                        late.since(first, first.log(), first.events(), first.snapshots()),
+                        last.attachments(),
+                        last.merged()));
+        last = folder.read(folder.newestRun());
         while (last.range().last() <= RunRange.BLOCK) {
             Path file = folder.manifestFile(last.range().last() + 1);
-            byte[] bytes = ManifestFile.bytes(last.manifest().next(last.link()), List.of());
+            byte[] bytes = ManifestFile.bytes(last.manifest().next(last.link()), last.attachments());
             Files.createDirectories(file.getParent());
             last = ManifestFile.parse(Files.write(file, bytes), bytes);
         }
-        Manifest middle = folder.manifest(4321);
+        List<String> expected = all(Backup.open(to()));
 
         assertEquals(List.of(), merge(new CrashingDisk()));
 
         Backup backup = Backup.open(to());
-        backup.verify(NONE);
-        assertEquals(middle, backup.manifest(4321));
+        assertEquals(expected, all(backup));
         assertEquals(new RunRange(1, RunRange.BLOCK - 1, true), backup.folder.range(1));
         assertEquals(3, files(to().resolve("manifests")).size());
     }
