@@ -59,7 +59,7 @@ final class Books {
     final Int2ObjectHashMap<AssetBooks> assets = new Int2ObjectHashMap<>();
 
     private final SiteRules site = new SiteRules();
-    private final Solvency solvency = new Solvency(names);
+    private final Solvency solvency = new Solvency(names, site);
     private final TicksAndLots sizes = new TicksAndLots(names);
     private final CustomerRules customers = new CustomerRules(names);
     private final Int2ObjectHashMap<Contract> spot = new Int2ObjectHashMap<>();

@@ -46,6 +46,7 @@ import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.OrderTermsDecoder;
 import org.tallystick.codecs.types.RestateReason;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.codecs.types.TransferKind;
 
@@ -55,6 +56,7 @@ import org.tallystick.codecs.types.TransferKind;
  */
 final class Solvency {
     final BookedReferences references;
+    private final SiteRules site;
 
     private final Names names;
     private final Int2ObjectHashMap<Cover> covers = new Int2ObjectHashMap<>();
@@ -69,7 +71,8 @@ final class Solvency {
     private boolean isInForce;
     private int previousTemplateId;
 
-    Solvency(Names names) {
+    Solvency(Names names, SiteRules site) {
+        this.site = site;
         this.names = names;
         references = new BookedReferences(names);
     }
@@ -237,13 +240,15 @@ final class Solvency {
         }
     }
 
-    /** A lost transfer has happened already, so no lock stops its booking. */
+    /** A lost transfer or payment has happened already, so no lock stops its booking. */
     private void checkLock(long nowNs) {
         TransferKind kind = transfer.transferKind();
         boolean isPayment = kind == TransferKind.WITHDRAWAL
                 || kind == TransferKind.TRANSFER
                 || kind == TransferKind.TO_SHARD && previousTemplateId != ShardDifferenceChangedDecoder.TEMPLATE_ID;
-        if (isPayment && isLocked(cover(transfer.assetId()), transfer.fromAccountId(), nowNs)) {
+        if (isPayment
+                && site.state == SiteState.OPEN
+                && isLocked(cover(transfer.assetId()), transfer.fromAccountId(), nowNs)) {
             throw Imbalance.ofRule(
                     names.ownedAccount(transfer.fromAccountId())
                             + " pays money away while the prices of its position are stale",

@@ -3,6 +3,7 @@ package org.tallystick.archive.scenario;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.ExchangeCommands;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.BlockHashEncoder;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.EstablishEncoder;
@@ -104,7 +105,13 @@ public final class ScenarioClient extends ExchangeCommands {
 
     /** Gives the next message a request key. */
     public ScenarioClient keyed(long key, long bodyHash) {
-        nextKey = new long[] {key, bodyHash};
+        nextKey = new long[] {key, bodyHash, 0};
+        return this;
+    }
+
+    /** The next message repeats a payment that a takeover has lost. */
+    public ScenarioClient repeating(long key) {
+        nextKey = new long[] {key, 0, MessageLimits.REPEATED_PAYMENT_KEY};
         return this;
     }
 
@@ -241,7 +248,7 @@ public final class ScenarioClient extends ExchangeCommands {
         if (nextKey != null) {
             end = new RequestKeyEncoder()
                     .wrapAndApplyHeader(buffer, end, header)
-                    .keyHigh(0)
+                    .keyHigh(nextKey[2])
                     .keyLow(nextKey[0])
                     .bodyHash(nextKey[1])
                     .limit();

@@ -112,6 +112,10 @@ final class ClearingCommands {
         }
     }
 
+    private boolean isSiteClosed() {
+        return !venue.exchange().blocks().isSiteOpen();
+    }
+
     private boolean isOperator() {
         return venue.participants().hasRole(sender.participantId(), Participant.OPERATOR);
     }
@@ -275,7 +279,7 @@ final class ClearingCommands {
             case DepositRequestDecoder.TEMPLATE_ID ->
                 clearing.payments().deposit(asset, message.accountId(), message.amount(), reference);
             case WithdrawalRequestDecoder.TEMPLATE_ID ->
-                clearing.payments().withdraw(asset, message.accountId(), message.amount(), reference);
+                clearing.payments().withdraw(asset, message.accountId(), message.amount(), reference, isSiteClosed());
             case ShardTransferRequestDecoder.TEMPLATE_ID ->
                 shards.send(sender, asset, wrap(new ShardTransferRequestDecoder()));
             default -> transfer(asset, ownerId, wrap(new TransferRequestDecoder()));
@@ -299,7 +303,8 @@ final class ClearingCommands {
                                 message.accountId(),
                                 message.toAccountId(),
                                 message.amount(),
-                                message.reference());
+                                message.reference(),
+                                isSiteClosed());
     }
 
     /** The asset is null where the command names a derivative. */

@@ -32,8 +32,15 @@ public final class Payments {
     }
 
     public Problem withdraw(Asset asset, int accountId, long amount, long reference) {
+        return withdraw(asset, accountId, amount, reference, false);
+    }
+
+    /** A lost payment has happened already, and a closed site takes no prices, so stale ones do not stop it. */
+    public Problem withdraw(Asset asset, int accountId, long amount, long reference, boolean isLost) {
         int from = asset.balances().row(accountId);
-        Problem problem = checkOutgoing(ledger, asset, accountId, amount);
+        Problem problem = isLost
+                ? checkOutgoing(ledger.balances().free(from), amount)
+                : checkOutgoing(ledger, asset, accountId, amount);
         if (problem == null) {
             ledger.transfer(
                     from, asset.outside.row, amount, TransferKind.WITHDRAWAL, cause.set(Owner.NO_ID, reference));
@@ -42,8 +49,14 @@ public final class Payments {
     }
 
     public Problem transfer(Asset asset, int accountId, int toAccountId, long amount, long reference) {
+        return transfer(asset, accountId, toAccountId, amount, reference, false);
+    }
+
+    public Problem transfer(Asset asset, int accountId, int toAccountId, long amount, long reference, boolean isLost) {
         int from = asset.balances().row(accountId);
-        Problem problem = checkOutgoing(ledger, asset, accountId, amount);
+        Problem problem = isLost
+                ? checkOutgoing(ledger.balances().free(from), amount)
+                : checkOutgoing(ledger, asset, accountId, amount);
         if (problem != null || !ledger.hasRoom(toAccountId, asset, null)) {
             return problem == null ? Problem.of(RejectReason.BOUND_REACHED) : problem;
         }
