@@ -1,6 +1,8 @@
 package org.tallystick.archive.replay.live;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -10,6 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.archive.replay.FrameHandler;
 import org.tallystick.archive.source.LogEntry;
+import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.MessageLimits;
@@ -24,11 +27,13 @@ import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.events.CancelWindowEndedDecoder;
 import org.tallystick.codecs.events.CapacitySetDecoder;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
+import org.tallystick.codecs.events.OrderCancelledDecoder;
 import org.tallystick.codecs.events.ParticipantClosedDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.OrderIdKind;
 import org.tallystick.codecs.types.RejectReason;
@@ -53,10 +58,14 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
 
     private final EventFrame frame = new EventFrame();
     private final OrderAcceptedDecoder accepted = new OrderAcceptedDecoder();
+    private final OrderCancelledDecoder cancel = new OrderCancelledDecoder();
     private final Long2LongHashMap nextSeqs = new Long2LongHashMap(1);
 
     /** By the id that the session has in the original. */
     private final Int2ObjectHashMap<PlayedSession> sessions = new Int2ObjectHashMap<>();
+
+    /** The restored orders that the original has cancelled at its opening, in its last transaction. */
+    private final List<RestoredOrder> cancelled = new ArrayList<>();
 
     private CommandValidator validator = new CommandValidator();
 
@@ -65,12 +74,14 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
 
     private long acceptedId;
     private boolean isCapacitySet;
-    private long missingRoles;
+    private long denied;
     private long notApplied;
     private long malformed;
     private long sessionLayer;
     private long connectionEntries;
     private long windowsEnded;
+
+    private record RestoredOrder(int sessionId, int accountId, int instrumentId, long clOrdId) {}
 
     CommandPlayer(Speed speed, Path folder) {
         this.speed = speed;
@@ -101,12 +112,24 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
                 sessions.values().removeIf(session -> !exchange.connections.containsValue(session.client));
             } else if (frame.templateId() == CapacitySetDecoder.TEMPLATE_ID) {
                 isCapacitySet = true;
+            } else if (frame.templateId() == OrderCancelledDecoder.TEMPLATE_ID) {
+                cancel.wrap(buffer, frame.block(), frame.blockLength(), OrderCancelledDecoder.SCHEMA_VERSION);
+                if (cancel.reason() == CancelReason.TAKEOVER) {
+                    cancelled.add(new RestoredOrder(
+                            cancel.order().sessionId(),
+                            cancel.order().accountId(),
+                            cancel.order().instrumentId(),
+                            cancel.order().clOrdId()));
+                }
             }
         }
     }
 
     /** An entry that the original's engine has just applied. */
     void play(LogEntry entry, ExchangeEngine engine) {
+        if (!cancelled.isEmpty()) {
+            cancelRestored(engine);
+        }
         if (engine.hasGenesis() && engine.venue().genesis().clockMode() == ClockMode.LOG) {
             clock.onEntry(entry.timeNs(), entry.kind() == LogEntry.Kind.NEW_TERM);
             timed.commands.forEach(
@@ -122,6 +145,22 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
         acceptedId = 0;
         isCapacitySet = false;
         timed.clear();
+    }
+
+    /** The play has no takeover, so the owners cancel. */
+    private void cancelRestored(ExchangeEngine engine) {
+        for (RestoredOrder order : cancelled) {
+            Session original = engine.venue().sessions().get(order.sessionId);
+            if (original != null) {
+                PlayedSession owner = played(engine, original);
+                owner.session.transactTimeNs(engine.engineTimeNs());
+                owner.sent(
+                        owner.client.send(() -> owner.session.cancel(
+                                order.accountId, order.clOrdId, ExchangeSession.ABSENT, order.instrumentId)),
+                        0);
+            }
+        }
+        cancelled.clear();
     }
 
     private void sendTimed(OperatorCommand command, String operator, long originalNs) {
@@ -141,9 +180,12 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
 
     private void play(LogEntry entry, ExchangeEngine engine, DirectBuffer message) {
         RejectReason refused = validator.validateFrame(message, 0, message.capacity());
-        // The play has no keys, so it would apply what a key was not allowed.
-        boolean lacksRole = engine.counts().rejects(RejectReason.MISSING_ROLE) > missingRoles;
-        missingRoles = engine.counts().rejects(RejectReason.MISSING_ROLE);
+        // The play has no keys and is always open, so it would apply what a key or the site was not allowed.
+        long deniedNow = engine.counts().rejects(RejectReason.MISSING_ROLE)
+                + engine.counts().rejects(RejectReason.SITE_CLOSED)
+                + engine.counts().rejects(RejectReason.SITE_RETIRED);
+        boolean isDenied = deniedNow > denied;
+        denied = deniedNow;
         int rules = engine.hasGenesis() ? engine.venue().genesis().rulesVersion() : 0;
         if (rules != rulesVersion) {
             if (rulesVersion == 0) {
@@ -161,7 +203,7 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
             sessionLayer++;
         } else {
             Session session = engine.venue().sessions().get(validator.sessionId());
-            if (session == null || !isApplied(session) || lacksRole) {
+            if (session == null || !isApplied(session) || isDenied) {
                 notApplied++;
             } else if (validator.validateFields() != RejectReason.NONE) {
                 malformed++;

@@ -30,6 +30,7 @@ import org.tallystick.archive.scenario.ProtectedDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.ScenarioClient;
 import org.tallystick.archive.scenario.SolventDay;
+import org.tallystick.archive.scenario.TakeoverDay;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
@@ -90,6 +91,21 @@ class LivePlayTest {
         assertEquals(0, result.greatestDelay());
         assertEquals(0, result.notPlayed().notApplied());
         assertTrue(Files.isDirectory(folder.resolve("played/archive")));
+    }
+
+    @Test
+    void shouldMakeTheSameTradesAcrossATakeover() throws IOException {
+        PlayResult result = new LivePlay(
+                        TakeoverDay.play(new Scenario(ClockMode.LOG), 1),
+                        ReplayPlan.all(),
+                        Speed.MAX,
+                        null,
+                        JobProgress.NONE)
+                .run();
+
+        assertEquals(4, result.notPlayed().notApplied(), "two orders, the opening and the retirement");
+        assertEquals(1, result.original().trades());
+        assertNull(result.difference());
     }
 
     @Test
