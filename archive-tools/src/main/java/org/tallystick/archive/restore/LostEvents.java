@@ -39,7 +39,6 @@ public final class LostEvents {
     private final List<RevokedKey> revokedKeys = new ArrayList<>();
     private final TokenTable tokens = new TokenTable();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final TransferBookedDecoder transfer = new TransferBookedDecoder();
     private long firstSeq;
     private long lastSeq;
     private long lastTimeNs;
@@ -89,14 +88,28 @@ public final class LostEvents {
     private void onEvent(long seq, int templateId, DirectBuffer buffer, int offset) {
         firstSeq = firstSeq == 0 ? seq : firstSeq;
         lastSeq = seq;
-        String kind = switch (templateId) {
+        String kind = kindOf(templateId, buffer, offset);
+        if (kind != null) {
+            counts.merge(kind, 1L, Long::sum);
+        } else if (templateId == KeyRevokedDecoder.TEMPLATE_ID) {
+            KeyRevokedDecoder key = new KeyRevokedDecoder().wrapAndApplyHeader(buffer, offset, header);
+            revokedKeys.add(new RevokedKey(key.publicKey(), key.owner(), key.client()));
+        } else if (templateId == TokenRevokedDecoder.TEMPLATE_ID) {
+            tokens.onEvent(seq, 0, templateId, buffer, offset, 0);
+        }
+    }
+
+    /** The name under which an event is counted, or null. */
+    public static String kindOf(int templateId, DirectBuffer buffer, int offset) {
+        return switch (templateId) {
             case OrderAcceptedDecoder.TEMPLATE_ID -> "new orders";
             case OrderCancelledDecoder.TEMPLATE_ID -> "cancels";
             case TradeDecoder.TEMPLATE_ID -> "trades";
             case TradeBustedDecoder.TEMPLATE_ID -> "busts";
             case TransferBookedDecoder.TEMPLATE_ID ->
-                kindOfPayment(
-                        transfer.wrapAndApplyHeader(buffer, offset, header).transferKind());
+                kindOfPayment(new TransferBookedDecoder()
+                        .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
+                        .transferKind());
             case LimitChangedDecoder.TEMPLATE_ID -> "changes of limits";
             case TraderStatusChangedDecoder.TEMPLATE_ID -> "blocks, kills and releases";
             case FreezeChangedDecoder.TEMPLATE_ID -> "freezes and releases of money";
@@ -109,14 +122,6 @@ public final class LostEvents {
             case TokenRegisteredDecoder.TEMPLATE_ID -> "new tokens";
             default -> null;
         };
-        if (kind != null) {
-            counts.merge(kind, 1L, Long::sum);
-        } else if (templateId == KeyRevokedDecoder.TEMPLATE_ID) {
-            KeyRevokedDecoder key = new KeyRevokedDecoder().wrapAndApplyHeader(buffer, offset, header);
-            revokedKeys.add(new RevokedKey(key.publicKey(), key.owner(), key.client()));
-        } else if (templateId == TokenRevokedDecoder.TEMPLATE_ID) {
-            tokens.onEvent(seq, 0, templateId, buffer, offset, 0);
-        }
     }
 
     private static String kindOfPayment(TransferKind kind) {

@@ -1,5 +1,6 @@
 package org.tallystick.terminal.cluster;
 
+import org.tallystick.terminal.backup.LostCommand;
 import org.tallystick.terminal.console.CommandGroup;
 import picocli.CommandLine.Command;
 
@@ -20,6 +21,7 @@ import picocli.CommandLine.Command;
             ClusterViewCommands.Logs.class,
             ReseedCommand.class,
             PurgeCommand.class,
+            LostCommand.class,
             ClusterViewCommands.Verify.class,
             ClusterTrialCommands.Torture.class,
             ClusterTrialCommands.Soak.class,

@@ -1,5 +1,6 @@
 package org.tallystick.terminal.venue;
 
+import org.tallystick.terminal.backup.LostCommand;
 import org.tallystick.terminal.console.CommandGroup;
 import picocli.CommandLine.Command;
 
@@ -14,6 +15,7 @@ import picocli.CommandLine.Command;
             VenueStatusCommand.class,
             VenueDownCommand.class,
             VenueRestoreCommand.class,
+            LostCommand.class,
             VenueOpenCommand.class,
             VenueUnitsCommand.class,
             VenueTargetsCommand.class
