@@ -25,6 +25,10 @@ class MissingSafeguardsTest {
         "CLOCK_GUARD, engine time follows the true time, wrong-clock",
         "CLOCK_RESET, engine time follows the true time, all-clocks-wrong",
         "REPORT_BACKLOG, a reading session's reports are complete, many-reports",
+        "CLOSED_START, no payment goes out twice, take-over",
+        "OPENING_CANCELS, no restored order survives the opening, take-over",
+        "RETIREMENT, no payment goes out twice, take-over",
+        "FENCE_HOLD, no payment goes out twice, take-over",
         "RESTORE_EVENT, no id is issued twice, restore",
         "SHARD_HOLD, money is conserved across shards, ShardTransferRequest"
     })

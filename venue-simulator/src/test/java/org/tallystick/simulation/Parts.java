@@ -13,6 +13,7 @@ import org.tallystick.simulation.actors.Reconciler;
 import org.tallystick.simulation.actors.Relays;
 import org.tallystick.simulation.actors.Routine;
 import org.tallystick.simulation.actors.SessionLayer;
+import org.tallystick.simulation.actors.Takeovers;
 import org.tallystick.simulation.actors.Traders;
 import org.tallystick.simulation.checks.Age;
 import org.tallystick.simulation.checks.CommandCounts;
@@ -47,6 +48,13 @@ final class Parts {
         Members members = new Members(venue);
         Money money = new Money(venue);
         Clocks clocks = new Clocks(venue, clients, members);
+        Outages outages = new Outages(venue, clients, clocks);
+        Reconciler reconciler = new Reconciler(venue, clients, members, money);
+        Part traders = new Traders(venue, clients);
+        Part feeds = new PriceFeeds(venue, clients);
+        Part bank = new Bank(venue, clients);
+        Part market = new MarketOperator(venue, clients);
+        Part customers = new CustomerOperator(venue, clients);
         return List.of(
                 new CommandCounts(venue),
                 new Ids(venue),
@@ -57,17 +65,18 @@ final class Parts {
                 new CompleteReports(venue),
                 new Age(venue),
                 clocks,
-                new Outages(venue, clients, clocks),
-                new Reconciler(venue, clients, members, money),
+                outages,
+                reconciler,
                 new Routine(venue, clients, members),
                 new Relays(venue),
-                new Traders(venue, clients),
+                traders,
                 new SessionLayer(venue, clients),
                 new Colluders(venue, clients),
-                new PriceFeeds(venue, clients),
-                new Bank(venue, clients),
-                new MarketOperator(venue, clients),
-                new CustomerOperator(venue, clients));
+                feeds,
+                bank,
+                market,
+                customers,
+                new Takeovers(venue, clients, outages, reconciler, List.of(traders, feeds, bank, market, customers)));
     }
 
     /** What reads the shards' events, and what keeps their record. */

@@ -102,6 +102,7 @@ class VenueSimulatorTest {
                 "OrderExpired",
                 "DebtChanged",
                 "PositionExpired");
+        assertTakeoversOccurred(counts);
         // The engine gives a limit-if-touched (DARK) order its direction.
         assertOccurred(
                 counts,
@@ -109,6 +110,29 @@ class VenueSimulatorTest {
                 EnumSet.complementOf(EnumSet.of(OrdType.DARK, OrdType.NULL_VAL)).stream()
                         .map(OrdType::name)
                         .toArray(String[]::new));
+    }
+
+    private static void assertTakeoversOccurred(Counts counts) {
+        assertOccurred(
+                counts,
+                Counts.FAULTS,
+                "takeover under rules 1",
+                "takeover under rules 3",
+                "second takeover while CLOSED",
+                "plain restore while CLOSED",
+                "plain restore while OPENING",
+                "crash while CLOSED",
+                "crash while OPENING",
+                "forged mark",
+                "foreign mark",
+                "stale mark");
+        assertOccurred(
+                counts,
+                Counts.OUTCOMES,
+                "lost payment repeated",
+                "lost revocation repeated",
+                "opening with restored orders",
+                "old site retired");
     }
 
     private static void assertOccurred(Counts counts, String group, String... names) {

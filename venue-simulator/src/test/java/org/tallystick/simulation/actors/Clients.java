@@ -38,7 +38,7 @@ public final class Clients {
     private final Map<Seat, Client> running = new LinkedHashMap<>();
     private long lastClOrdId;
 
-    private record Seat(int shard, String participant, String session) {}
+    private record Seat(Shard shard, String participant, String session) {}
 
     public Clients(Venue venue) {
         this.venue = venue;
@@ -52,12 +52,12 @@ public final class Clients {
 
     /** The client may have been rejected. */
     Client of(Shard shard, String participant, String session) {
-        Client client = running.get(new Seat(shard.number(), participant, session));
+        Client client = running.get(new Seat(shard, participant, session));
         return client != null && client.attach() ? client : restart(shard, participant, session, 0);
     }
 
     Client restart(Shard shard, String participant, String session, long clockErrorNs) {
-        Seat seat = new Seat(shard.number(), participant, session);
+        Seat seat = new Seat(shard, participant, session);
         CloseHelper.close(running.remove(seat));
         SessionConfig usual = SessionConfig.of(participant, session).maxUnacknowledged(WINDOW);
         SessionConfig config = QUOTING.equals(session)
@@ -128,6 +128,14 @@ public final class Clients {
         running.values().stream()
                 .filter(each -> each.session.unacknowledged() > 0)
                 .forEach(Client::poll);
+    }
+
+    /** Ends the programs that use a cluster. */
+    void leave(Shard shard) {
+        running.keySet().stream()
+                .filter(seat -> seat.shard.equals(shard))
+                .toList()
+                .forEach(seat -> running.remove(seat).close());
     }
 
     void settle() {

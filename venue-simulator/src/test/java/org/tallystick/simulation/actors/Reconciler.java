@@ -103,7 +103,7 @@ public final class Reconciler implements Part {
         }
     }
 
-    private void reconcile() {
+    void reconcile() {
         if (prepare()) {
             ShardReconciliation.Result result = run(Set.of(), ShardReconciliation::book);
             Violation.require(

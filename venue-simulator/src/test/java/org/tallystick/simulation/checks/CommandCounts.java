@@ -46,8 +46,12 @@ public final class CommandCounts implements Part {
     private record Sent(String name, Session session, long clientSeq) {}
 
     public CommandCounts(Venue venue) {
-        counts = venue.counts();
-        venue.shards().forEach(shard -> shard.listen(new Counter(shard)));
+        this(venue.counts(), venue.shards());
+    }
+
+    public CommandCounts(Counts counts, List<Shard> shards) {
+        this.counts = counts;
+        shards.forEach(shard -> shard.listen(new Counter(shard)));
     }
 
     private final class Counter implements ShardListener {

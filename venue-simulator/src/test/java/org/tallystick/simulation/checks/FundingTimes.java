@@ -12,7 +12,9 @@ import org.tallystick.codecs.events.IndexSetDecoder;
 import org.tallystick.codecs.events.InstrumentDelistedDecoder;
 import org.tallystick.codecs.events.MarkSetDecoder;
 import org.tallystick.codecs.events.SettlementTermsSetDecoder;
+import org.tallystick.codecs.events.SiteStateChangedDecoder;
 import org.tallystick.codecs.types.MarkKind;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.simulation.venue.Entry;
 import org.tallystick.simulation.venue.Part;
 import org.tallystick.simulation.venue.SavedShard;
@@ -52,8 +54,8 @@ public final class FundingTimes implements Part {
         private Map<Integer, Schedule> schedules = new TreeMap<>();
         private Map<Integer, Schedule> atBackup = Map.of();
 
-        /** Whether the present entry has paid funding, and so may have used up the work budget. */
-        private boolean hasPaid;
+        /** Whether the present entry has paid funding or finished an opening, and so may have used up the work budget. */
+        private boolean hasWorked;
 
         Watcher(Venue venue, Shard shard) {
             this.venue = venue;
@@ -83,6 +85,9 @@ public final class FundingTimes implements Part {
                             .instrumentId());
                 case ClockResetDecoder.TEMPLATE_ID ->
                     schedules.replaceAll((id, each) -> each.from(nowNs, " after a clock reset"));
+                case SiteStateChangedDecoder.TEMPLATE_ID -> {
+                    hasWorked = true;
+                }
                 default -> {
                     // Nothing else may move a due time.
                 }
@@ -105,17 +110,17 @@ public final class FundingTimes implements Part {
                 require(paidNs <= nowNs && !isMoneyHeld(), id, "paid too early, at", nowNs);
                 venue.counts().outcome("scheduled funding" + of(id).fault);
                 schedules.put(id, of(id).from(nowNs, ""));
-                hasPaid = true;
+                hasWorked = true;
             }
         }
 
         private boolean isMoneyHeld() {
-            return shard.exchange().blocks().isMoneyHeld();
+            return shard.exchange().blocks().isMoneyHeld() || shard.site() != SiteState.OPEN;
         }
 
         @Override
         public void onApplied(Entry entry) {
-            if (entry.kind() == LogEntry.Kind.TIMER && !hasPaid && !schedules.isEmpty() && !isMoneyHeld()) {
+            if (entry.kind() == LogEntry.Kind.TIMER && !hasWorked && !schedules.isEmpty() && !isMoneyHeld()) {
                 long nowNs = shard.engine().engineTimeNs();
                 schedules.forEach((id, each) -> require(
                         each.dueNs() > nowNs
@@ -128,7 +133,7 @@ public final class FundingTimes implements Part {
                 schedules.replaceAll(
                         (id, each) -> each.fault.isEmpty() ? each.from(each.sinceNs, " after a failover") : each);
             }
-            hasPaid = false;
+            hasWorked = false;
         }
 
         @Override

@@ -6,7 +6,9 @@ import static org.tallystick.simulation.venue.Action.Rate.YEARLY;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.engine.session.Generations;
 import org.tallystick.simulation.actors.Clients;
+import org.tallystick.simulation.actors.Takeovers;
 import org.tallystick.simulation.venue.Action;
 import org.tallystick.simulation.venue.Dice;
 import org.tallystick.simulation.venue.Fix;
@@ -15,7 +17,7 @@ import org.tallystick.simulation.venue.Shard;
 import org.tallystick.simulation.venue.Venue;
 
 /** Snapshots and restarts, backups and purges, and the loss of all nodes of a shard. */
-public final class Outages implements Part {
+public final class Outages implements Part, Takeovers.Nodes {
     private final Venue venue;
     private final Clients clients;
     private final Clocks clocks;
@@ -42,7 +44,8 @@ public final class Outages implements Part {
                 }));
     }
 
-    private void restart(Shard shard, Dice dice) {
+    @Override
+    public void restart(Shard shard, Dice dice) {
         if (dice.oneIn(2)) {
             shard.takeSnapshot();
         }
@@ -65,6 +68,11 @@ public final class Outages implements Part {
     }
 
     private boolean restore(Shard shard, Dice dice) {
+        return restore(shard, dice, Generations.PLAIN_RESTORE);
+    }
+
+    @Override
+    public boolean restore(Shard shard, Dice dice, long takeoverId) {
         if (shard.backup() == null) {
             shard.backUp();
         }
@@ -75,7 +83,7 @@ public final class Outages implements Part {
         restoredPositions[shard.number()] = shard.backup().position();
         venue.counts().fault(isAgain ? "restore of a shard, again from the same backup" : "restore of a shard");
         venue.clock().advance(TimeUnit.MILLISECONDS.toNanos(dice.between(1_000, dice.of(5_000, 3_600_000))));
-        shard.restore(venue.has(Fix.RESTORE_EVENT), () -> clocks.elect(shard, dice));
+        shard.restore(venue.has(Fix.RESTORE_EVENT), takeoverId, () -> clocks.elect(shard, dice));
         if (!venue.has(Fix.SHARD_HOLD)) {
             clients.ask(
                     shard,

@@ -168,7 +168,7 @@ public final class ShardRecord implements ShardListener {
                 dice.oneIn(2) ? new Bound("all", 0, 0) : KeptPart.NOTHING.of(backup),
                 JobProgress.NONE);
         NodeConfig member = emptyMember();
-        TestFiles.io(() -> Restore.run(List.of(member), span, true, JobProgress.NONE));
+        TestFiles.io(() -> Restore.run(List.of(member), span, true, shard.takeoverId(), JobProgress.NONE));
         node.load(member.folder(), venue.has(Fix.RESTORE_EVENT) ? Long.MAX_VALUE : span.logTo());
         checkStart(saved.position());
         byte[] settings = backup.attachments().settings().getOrDefault(Attachments.NODE_FILE, new byte[0]);

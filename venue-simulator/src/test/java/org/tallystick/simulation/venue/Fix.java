@@ -14,6 +14,14 @@ public enum Fix {
     SEAL_GENERATION,
     /** A restored shard holds its money until it is reconciled. */
     SHARD_HOLD,
+    /** A site that takes over starts closed, unlike one that is only restored. */
+    CLOSED_START,
+    /** An opening cancels the restored orders. */
+    OPENING_CANCELS,
+    /** The old site learns of the takeover's mark. */
+    RETIREMENT,
+    /** The old site keeps commands out of its log until its retirement is applied. */
+    FENCE_HOLD,
     /** A derived folder is rebuilt from the backup after a purge. */
     HISTORY_FROM_BACKUP,
     /** The leader keeps the reports that a ring evicts before they are sent. */

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
@@ -18,11 +19,13 @@ import org.tallystick.client.FrameReader;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.FrameSink;
 import org.tallystick.engine.ledger.Ledger;
 import org.tallystick.engine.market.Exchange;
+import org.tallystick.engine.session.Generations;
 import org.tallystick.engine.session.ReportBacklog;
 import org.tallystick.engine.session.ReportBacklogs;
 
@@ -49,6 +52,8 @@ public final class Shard {
     private long lastConnectionId;
     private boolean isReplaying;
     private long elections;
+    private long takeoverId = Generations.PLAIN_RESTORE;
+    private Predicate<byte[]> isDropped = message -> false;
 
     /** The client's end of a connection. */
     public interface Peer {
@@ -134,7 +139,32 @@ public final class Shard {
     }
 
     public void send(long connectionId, byte[] message) {
-        append(LogEntry.Kind.MESSAGE, connectionId, message);
+        if (!isDropped.test(message)) {
+            append(LogEntry.Kind.MESSAGE, connectionId, message);
+        }
+    }
+
+    /** Keeps messages out of the log, as a leader's ingress does. */
+    public void guard(Predicate<byte[]> drops) {
+        isDropped = drops;
+    }
+
+    public SiteState site() {
+        return exchange().blocks().site();
+    }
+
+    /** Of the last restore. */
+    public long takeoverId() {
+        return takeoverId;
+    }
+
+    /** Another cluster with this one's files, and without its clients and listeners. */
+    public Shard fork() {
+        Shard twin = new Shard(number, clock, true);
+        twin.backup = save();
+        twin.lastConnectionId = lastConnectionId;
+        twin.restore(false, Generations.PLAIN_RESTORE, () -> twin.elect(clockErrorNs));
+        return twin;
     }
 
     public void fireTimer() {
@@ -157,7 +187,7 @@ public final class Shard {
         clock.advance(ENTRY_NS);
         logTimeNs = kind == LogEntry.Kind.RESTORE ? logTimeNs : clock.nanoTime() + clockErrorNs;
         position = LogPositions.behind(position, kind, bytes.length);
-        Entry entry = new Entry(kind, position, logTimeNs, connectionId, bytes);
+        Entry entry = new Entry(kind, position, logTimeNs, connectionId, bytes, takeoverId);
         entries.add(entry);
         tell(listener -> listener.onEntry(entry));
         entry.applyTo(engine);
@@ -201,7 +231,8 @@ public final class Shard {
     }
 
     /** Loses all that the backup lacks, and starts again. */
-    public void restore(boolean isMarked, Runnable election) {
+    public void restore(boolean isMarked, long takeover, Runnable election) {
+        takeoverId = takeover;
         peers.values().forEach(Peer::onLost);
         peers.clear();
         load(backup);
