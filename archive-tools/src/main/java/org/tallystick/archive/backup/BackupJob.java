@@ -135,12 +135,12 @@ public final class BackupJob {
         }
     }
 
-    /** Wakes every second, so that a watchdog can tell a long interval from a hang. */
+    /** Wakes twice a second, so that a watchdog can tell a long interval from a hang. */
     private boolean stopsWithin(long pauseNs) throws InterruptedException {
-        long secondNs = TimeUnit.SECONDS.toNanos(1);
+        long sliceNs = TimeUnit.MILLISECONDS.toNanos(500);
         long leftNs = pauseNs;
-        while (leftNs > 0 && !stopped.await(Math.min(leftNs, secondNs), TimeUnit.NANOSECONDS)) {
-            leftNs -= secondNs;
+        while (leftNs > 0 && !stopped.await(Math.min(leftNs, sliceNs), TimeUnit.NANOSECONDS)) {
+            leftNs -= sliceNs;
         }
         return stopped.getCount() == 0;
     }

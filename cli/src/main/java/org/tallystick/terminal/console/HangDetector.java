@@ -23,7 +23,7 @@ final class HangDetector {
         this.tasks = tasks;
     }
 
-    /** Those that have not advanced since the last call; none while a disk holds up a thread that they may be waiting for. */
+    /** Those that have not advanced since all last had; none while a disk holds up a thread, which they may wait for. */
     List<Thread> stalled(List<Pulse> pulses) {
         Map<Pulse, Long> now = new HashMap<>();
         pulses.forEach(pulse -> now.put(pulse, pulse.progress(HangDetector::cpuTime)));
@@ -31,7 +31,8 @@ final class HangDetector {
                 .filter(pulse -> now.get(pulse).equals(seen.get(pulse)))
                 .map(Pulse::thread)
                 .toList();
-        seen = now;
+        // Threads whose rounds are slow need not advance at the same time.
+        seen = stalled.isEmpty() ? now : seen;
         List<String> before = inDiskWait;
         inDiskWait = Stream.ofNullable(stalled.isEmpty() ? null : tasks.toFile().list())
                 .flatMap(Stream::of)

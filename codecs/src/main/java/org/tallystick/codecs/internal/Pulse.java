@@ -46,7 +46,7 @@ public final class Pulse implements AutoCloseable {
         return List.copyOf(OPEN.values());
     }
 
-    /** Lets the calling thread wait until its next beat, for something that a restart would not bring back. */
+    /** Lets the calling thread wait until its next beat, for work or for what a restart would not bring back. */
     public static void excuseWait() {
         Pulse own = OPEN.get(Thread.currentThread());
         if (own != null) {

@@ -154,6 +154,9 @@ public final class DropCopyReaders implements AutoCloseable {
                         work += copy.poll();
                     }
                 }
+                if (copies.isEmpty()) {
+                    Pulse.excuseWait();
+                }
                 boolean isActive = work > 0 || bell.listen().sleep(copies.isEmpty() ? SILENCE_NS : pauseNs);
                 pauseNs = isActive ? PAUSE_NS : Math.min(LONGEST_PAUSE_NS, 2 * pauseNs);
             }
