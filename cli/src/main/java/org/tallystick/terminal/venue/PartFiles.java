@@ -14,6 +14,9 @@ record PartFiles(Venue venue, Part part) {
     /** As in {@code shard-0/node-0/archive}. */
     private static final int LINK_DEPTH = 3;
 
+    /** The directories in which links are looked for. The others grow with the record. */
+    private static final String SEARCHED = "(shard|node)-\\d+|gateway|keys";
+
     /** The directories that it writes and that belong to the venue alone. */
     SortedSet<Path> own() throws IOException {
         List<Path> all = new ArrayList<>(List.of(venue.folder));
@@ -59,7 +62,7 @@ record PartFiles(Venue venue, Part part) {
         return Stream.ofNullable(depth == 0 ? null : folder.toFile().list())
                 .flatMap(Stream::of)
                 .map(folder::resolve)
-                .flatMap(path -> Stream.concat(Stream.of(path).filter(Files::isSymbolicLink), links(path, depth - 1)));
+                .flatMap(path -> Stream.concat(Stream.of(path).filter(Files::isSymbolicLink), links(path, path.getFileName().toString().matches(SEARCHED) ? depth - 1 : 0)));
     }
 
     private static SortedSet<Path> outermost(List<Path> paths) throws IOException {

@@ -73,6 +73,8 @@ final class VenueWatchdogTest {
         List<Part> parts = new Venue(dir, ConfFile.read(file)).parts;
         for (Part part : parts) {
             start(part);
+        }
+        for (Part part : parts) {
             Polling.await(part.name(), () -> new PartProbe("127.0.0.2", part.metricsPort()).obstacle() == null);
         }
 
