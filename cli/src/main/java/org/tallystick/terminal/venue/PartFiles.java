@@ -62,7 +62,9 @@ record PartFiles(Venue venue, Part part) {
         return Stream.ofNullable(depth == 0 ? null : folder.toFile().list())
                 .flatMap(Stream::of)
                 .map(folder::resolve)
-                .flatMap(path -> Stream.concat(Stream.of(path).filter(Files::isSymbolicLink), links(path, path.getFileName().toString().matches(SEARCHED) ? depth - 1 : 0)));
+                .flatMap(path -> Stream.concat(
+                        Stream.of(path).filter(Files::isSymbolicLink),
+                        links(path, path.getFileName().toString().matches(SEARCHED) ? depth - 1 : 0)));
     }
 
     private static SortedSet<Path> outermost(List<Path> paths) throws IOException {
