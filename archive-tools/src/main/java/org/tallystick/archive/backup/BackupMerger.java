@@ -66,7 +66,7 @@ final class BackupMerger {
             }
             for (int i = 0; i < MAX_INPUTS; i++) {
                 int from = firstToMerge(newest);
-                boolean isDue = from < open.size() - 1;
+                boolean isDue = from < open.size() - 1 || from < open.size() && next > newest && hasStaleSize(from);
                 if (unswept != null && (isThorough || isDue || newest >= unswept.last() + BATCH)) {
                     RunRange range = unswept;
                     unswept = null;
@@ -88,6 +88,12 @@ final class BackupMerger {
             closeOpen();
             throw e;
         }
+    }
+
+    /** The newest manifest states the backup's size, so it is merged even alone if earlier merges have changed that. */
+    private boolean hasStaleSize(int index) {
+        ManifestFile file = open.get(index);
+        return file.merged() == null && file.manifest().totalBytes() != totalBytes;
     }
 
     /** Everything before the newest merged increment was inspected when that was written. */

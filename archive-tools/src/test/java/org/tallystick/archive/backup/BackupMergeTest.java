@@ -347,11 +347,12 @@ final class BackupMergeTest {
         Files.write(
                 folder.manifestFile(new RunRange(1, late.run(), true)),
                 ManifestFile.bytes(
-                        late.since(first, first.log(), first.events(), first.snapshots()),
+                        late.since(first, first.log(), first.events(), first.snapshots())
+                                .plusBytes(dataBytes()),
                         last.attachments(),
                         last.merged()));
         last = folder.read(folder.newestRun());
-        while (last.range().last() <= RunRange.BLOCK) {
+        while (last.range().last() < RunRange.BLOCK) {
             Path file = folder.manifestFile(last.range().last() + 1);
             byte[] bytes = ManifestFile.bytes(last.manifest().next(last.link()), last.attachments());
             Files.createDirectories(file.getParent());
@@ -363,6 +364,7 @@ final class BackupMergeTest {
 
         Backup backup = Backup.open(to());
         assertEquals(expected, all(backup));
+        assertEquals(dataBytes(), backup.manifest().totalBytes());
         assertEquals(new RunRange(1, RunRange.BLOCK - 1, true), backup.folder.range(1));
         assertEquals(3, files(to().resolve("manifests")).size());
     }
