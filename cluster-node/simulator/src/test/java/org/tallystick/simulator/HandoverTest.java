@@ -120,6 +120,11 @@ class HandoverTest {
             long term = cluster.leader().leaderTerm();
 
             cluster.heal();
+            for (Member inside : preferred()) {
+                // Links need not return together.
+                cluster.network.disturb(
+                        cluster.leader().id, inside.id, Network.Trouble.HELD, seed % 3 * HEARTBEAT_TICKS);
+            }
             await(cluster::hasRecovered);
 
             assertEquals(term, cluster.leader().leaderTerm(), "seed " + seed);

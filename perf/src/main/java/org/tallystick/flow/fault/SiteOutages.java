@@ -105,15 +105,18 @@ final class SiteOutages {
     /** A node that has not noticed its outage still looks like a follower, so it must also have what it missed. */
     private void rejoin(Site site, boolean needsHandover) {
         List<Duration> pauses = new ArrayList<>(List.of(times.takePause()));
+        Runnable notePause = () -> {
+            // If the handover does not wait for the last node, its pause still belongs to the next step.
+            if (!needsHandover || !leadsAt(SiteDrill.PREFERRED)) {
+                pauses.add(times.takePause());
+            }
+        };
         long missedPosition = leader.commitPosition();
         SortedMap<Integer, Duration> rejoined = new TreeMap<>();
         await(
                 TIMEOUT,
                 status -> {
-                    // If the handover does not wait for the last node, its pause still belongs to the next step.
-                    if (!needsHandover || !leadsAt(SiteDrill.PREFERRED)) {
-                        pauses.add(times.takePause());
-                    }
+                    notePause.run();
                     for (int id : site.nodes()) {
                         if (status.takesPart(id) && status.nodes().get(id).commitPosition() > missedPosition) {
                             rejoined.putIfAbsent(id, sinceChange());
@@ -126,6 +129,7 @@ final class SiteOutages {
                                 .filter(id -> !rejoined.containsKey(id))
                                 .toList() + " of site " + site + " did not rejoin");
         awaitTrading();
+        notePause.run();
         report(State.REJOINING, site, Collections.max(rejoined.values()), Collections.max(pauses), rejoined);
     }
 

@@ -84,7 +84,7 @@ final class Succession {
 
     /**
      * When a link returns, Aeron retransmits the canvasses of an election that is long over. A member that stood on them would
-     * depose the winner, whose announcement is further back in the queue.
+     * depose the winner, whose announcement is further back in the queue, or on a link that is still down.
      */
     private void listenAfterIsolation(long nowNs) {
         long patienceNs = context.leaderHeartbeatTimeoutNs() / 2;
@@ -92,13 +92,18 @@ final class Succession {
             canvassBeganNs = nowNs;
         }
         int heard = 0;
+        boolean hasMissedTerm = false;
         for (ClusterMember member : aeron.members) {
             heard += hasCanvassed(member) ? 1 : 0;
+            SiteMember stated = members[member.id()];
+            hasMissedTerm |= stated.is(SiteMember.JOINED)
+                    && nowNs - stated.statedNs < patienceNs
+                    && stated.term > adoption.listedTerm();
         }
         if (heard <= members.length / 2 && nowNs - canvassBeganNs > patienceNs && !isStarting(aeron.self)) {
             isolatedNs = nowNs;
         }
-        if (nowNs - isolatedNs < patienceNs) {
+        if (hasMissedTerm || nowNs - isolatedNs < patienceNs) {
             aeron.self.leadershipTermId(ClockGuard.HOPELESS_TERM);
         }
     }
