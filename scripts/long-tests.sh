@@ -35,7 +35,7 @@ tests theft 2 '50,000 plays of the search for theft' \
     cluster-node/engine TheftSearchTest collusion.plays=50000
 tests stalls 9 '50,000 plays of the search for stalls' \
     cluster-node/engine StallSearchTest stalls.plays=50000
-tests elections 5 '100,000 simulated runs of elections' \
+tests elections 12 '100,000 simulated runs of elections, and 25,000 with handovers' \
     cluster-node/simulator "'ElectionsTest#shouldKeep*'" elections.seeds=100000
 tests clients 5 'lossy networks, restored shards, ten million orders (10 GB of temporary files)' \
     client/examples LossyExchangeTest,RandomDialogsTest,RandomRestoresTest,ManyOrdersTest,ExamplesTest \
