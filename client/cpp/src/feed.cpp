@@ -113,6 +113,10 @@ const Book* Feed::book(std::string_view symbol) const {
     return nullptr;
 }
 
+std::int64_t Feed::takeoverId() const {
+    return parts_->market.takeoverId();
+}
+
 Seq Feed::packetSeq() const {
     return parts_->market.seq();
 }

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "bytes.h"
+#include "takeover.h"
 
 namespace tallystick::detail {
 
@@ -26,7 +27,9 @@ constexpr Nanos LONGEST_PAUSE = std::chrono::seconds(1);
 // Format 1, not a rejection, for order entry.
 constexpr std::string_view CHALLENGE_START("\1\0\0", 3);
 constexpr std::string_view VIEW_CHALLENGE_START("\1\0\1", 3);
+constexpr std::size_t CHALLENGE_NONCE_OFFSET = 11;
 constexpr std::size_t CHALLENGE_NAME_OFFSET = 43;
+constexpr std::string_view TAKEOVER_TAG = "TAKEOVER";
 
 std::string printable(std::string_view text) {
     std::string shown(text);
@@ -160,9 +163,13 @@ void GatewayLink::onChallenge(std::string_view challenge) {
         name.size() > gateway::Hello::participantLength() || (!participant_.empty() && name != participant_)) {
         throw WrongPeer("its challenge is not for the logon that was asked for");
     }
-    // A feed process names no cluster.
-    if (request_.empty() &&
-        !acceptCluster(static_cast<std::int64_t>(readLittleEndian(&challenge[CHALLENGE_START.size()], 8)))) {
+    const auto clusterId = static_cast<std::int64_t>(readLittleEndian(&challenge[CHALLENGE_START.size()], 8));
+    const bool isOtherCluster = config_.clusterId != 0 && clusterId != 0 && clusterId != config_.clusterId;
+    if (!isOtherCluster && !acceptSite(challenge.substr(CHALLENGE_NONCE_OFFSET))) {
+        return;
+    }
+    // The feed process of an earlier release names no cluster.
+    if (request_.empty() && !acceptCluster(clusterId)) {
         return;
     }
     const Key::Proof proof = key_->prove(challenge, socket_.certificateHash());
@@ -172,6 +179,24 @@ void GatewayLink::onChallenge(std::string_view challenge) {
     Encoded<gateway::Response> response;
     response.token(proof.token).putSignature(proof.signature.data());
     put(response.message());
+}
+
+bool GatewayLink::acceptSite(std::string_view nonce) {
+    const bool isStated = nonce.substr(0, TAKEOVER_TAG.size()) == TAKEOVER_TAG;
+    const std::uint64_t word = isStated ? readLittleEndian(&nonce[TAKEOVER_TAG.size()], 8) : 0;
+    const auto takeoverId = static_cast<std::int64_t>(word >> 2U);
+    const bool isRetired = (word & 1U) != 0;
+    if (takeoverId < config_.takeoverId) {
+        distrust(outdatedSite(config_.takeoverId));
+    } else if (isRetired && failures_ + 1 < gateways_.turns()) {
+        // It answers queries, so it will do once all others have failed.
+        drop("its site is retired");
+    } else {
+        config_.takeoverId = takeoverId;
+        return true;
+    }
+    failure_.reason = RejectReason::SITE_RETIRED;
+    return false;
 }
 
 void GatewayLink::onGoodbye(const Message& message) {

@@ -39,6 +39,8 @@ public:
     GatewayList& gateways() { return gateways_; }
     std::int64_t token() const { return token_; }
     std::int64_t clusterId() const { return config_.clusterId; }
+    std::int64_t takeoverId() const { return config_.takeoverId; }
+    void requireTakeover(std::int64_t id) { config_.takeoverId = id; }
     const std::string& participant() const { return participant_; }
 
 private:
@@ -50,6 +52,7 @@ private:
     Event onControl(const Message& message);
     void sendHello();
     void onChallenge(std::string_view challenge);
+    bool acceptSite(std::string_view nonce);
     void onGoodbye(const Message& message);
     void checkTimeouts() const;
     void distrust(const std::string& why);

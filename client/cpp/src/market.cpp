@@ -5,6 +5,7 @@
 #include <org_tallystick_codecs_events/InstrumentDefined.h>
 #include <org_tallystick_codecs_events/InstrumentDelisted.h>
 #include <org_tallystick_codecs_events/PhaseChanged.h>
+#include <org_tallystick_codecs_events/SiteStateChanged.h>
 #include <org_tallystick_codecs_feed/BookChecksum.h>
 #include <org_tallystick_codecs_feed/BookState.h>
 #include <org_tallystick_codecs_feed/EntryChanged.h>
@@ -14,6 +15,7 @@
 #include <utility>
 
 #include "bytes.h"
+#include "takeover.h"
 
 namespace tallystick::detail {
 
@@ -94,13 +96,31 @@ void Market::commit(std::int64_t timeNs) {
     tell(isSnapshot);
 }
 
+namespace {
+
+// A retirement names the other site's takeover.
+std::int64_t takeoverOf(const Message& item) {
+    if (!item.is<events::SiteStateChanged>()) {
+        return 0;
+    }
+    const auto site = item.as<events::SiteStateChanged>();
+    return site.siteState() == events::SiteState::RETIRED ? 0 : site.takeoverId();
+}
+
+}  // namespace
+
 void Market::clearForSnapshot() {
+    std::int64_t takeoverId = 0;
     std::int64_t generation = 0;
     forEachItem([&](const Message& item) {
+        takeoverId = std::max(takeoverId, takeoverOf(item));
         if (item.is<events::ExchangeRestored>()) {
             generation = item.as<events::ExchangeRestored>().generation();
         }
     });
+    if (takeoverId < takeoverId_) {
+        throw ProtocolError(outdatedSite(takeoverId_));
+    }
     // Packet numbers repeat after a restore, so they compare only within a generation.
     if (generation == generation_ ? receivedSeq_ < seq_ : generation == 0) {
         throw ProtocolError("its snapshot is older than the books");
@@ -176,6 +196,8 @@ void Market::applyEvent(const Message& event) {
         changed(event.as<events::InstrumentDelisted>().instrumentId()).isListed_ = false;
     } else if (event.is<events::ExchangeRestored>()) {
         generation_ = event.as<events::ExchangeRestored>().generation();
+    } else {
+        takeoverId_ = std::max(takeoverId_, takeoverOf(event));
     }
 }
 

@@ -10,7 +10,10 @@ namespace tallystick::detail {
 class Market {
 public:
     Market(const FeedConfig& config, FeedListener& listener)
-        : listener_(listener), maxEntries_(config.maxEntries), maxBytes_(config.maxSnapshotBytes) {}
+        : listener_(listener),
+          maxEntries_(config.maxEntries),
+          maxBytes_(config.maxSnapshotBytes),
+          takeoverId_(config.gateway.takeoverId) {}
 
     void interrupt() { state_ = State::STALE; }
     void beginSnapshot();
@@ -18,6 +21,7 @@ public:
 
     bool isLive() const { return state_ == State::LIVE; }
     const std::map<Id, Book>& books() const { return books_; }
+    std::int64_t takeoverId() const { return takeoverId_; }
     Seq seq() const { return seq_; }
     std::int64_t timeNs() const { return timeNs_; }
 
@@ -36,6 +40,7 @@ private:
     FeedListener& listener_;
     std::size_t maxEntries_;
     std::size_t maxBytes_;
+    std::int64_t takeoverId_;
     std::pmr::unsynchronized_pool_resource memory_;
     std::map<Id, Book> books_;
     std::vector<Id> changed_;

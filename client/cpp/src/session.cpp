@@ -65,6 +65,7 @@ struct Session::Parts {
         if (event == Event::MESSAGE) {
             onMessage(link.message());
         } else if (event == Event::CONNECTED) {
+            history.link().requireTakeover(link.takeoverId());
             dialog.onConnected(link.token(), link.participant());
         } else if (event == Event::LOST) {
             dialog.onDisconnected(link.failure().text);
@@ -172,6 +173,10 @@ const Ending* Session::ending() const {
 
 const std::string& Session::gateway() const {
     return parts_->link.gateways().current().name;
+}
+
+std::int64_t Session::takeoverId() const {
+    return parts_->link.takeoverId();
 }
 
 std::int64_t Session::clusterId() const {

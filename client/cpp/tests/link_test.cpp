@@ -126,6 +126,33 @@ TEST(shouldNeitherBlockNorRaiseSigpipe) {
     }
 }
 
+TEST(shouldSignForNoOldSite) {
+    std::array<Puppet, 2> sites;
+    GatewayConfig config = patientWith(sites[0].name + "," + sites[1].name);
+    const auto challenge = [](Puppet& site, detail::GatewayLink& link, std::string nonce) {
+        site.pickUp(link);
+        nonce.resize(32);
+        Encoded<control::Challenge> message;
+        message.putContent(std::string{1, 0, 0, 9} + std::string(7, '\0') + nonce + "FIRM");
+        site.say(message.message());
+    };
+    const std::string tag = "TAKEOVER";
+    detail::GatewayLink link(config, anyKey(), "FIRM");
+    challenge(sites[0], link, tag + char{1});
+    check(nextEvent(link) == Event::LOST && contains(link.failure().text, "retired"));
+    challenge(sites[1], link, tag + char{5 * 4});
+    sites[1].say(Encoded<control::Connected>().message());
+    check(nextEvent(link) == Event::CONNECTED && link.takeoverId() == 5);
+
+    config.takeoverId = link.takeoverId();
+    detail::GatewayLink restarted(config, anyKey(), "FIRM");
+    challenge(sites[0], restarted, "");
+    check(nextEvent(restarted) == Event::LOST && contains(restarted.failure().text, "takeover 5 has replaced it"));
+    challenge(sites[1], restarted, tag + char{4 * 4});
+    check(nextEvent(restarted) == Event::REFUSED && restarted.failure().reason == RejectReason::SITE_RETIRED);
+    check(restarted.token() == 0);
+}
+
 TEST(shouldSignOnlyTheChallengeThatItAskedFor) {
     // Format, kind, cluster and name.
     for (const std::size_t wrong : {0U, 2U, 3U, 43U}) {

@@ -3,6 +3,7 @@
 #include <org_tallystick_codecs_events/ExchangeRestored.h>
 #include <org_tallystick_codecs_events/InstrumentDefined.h>
 #include <org_tallystick_codecs_events/InstrumentDelisted.h>
+#include <org_tallystick_codecs_events/SiteStateChanged.h>
 #include <org_tallystick_codecs_feed/BookChecksum.h>
 #include <org_tallystick_codecs_feed/BookState.h>
 #include <org_tallystick_codecs_feed/EntryChanged.h>
@@ -114,6 +115,16 @@ TEST(shouldGoBackOnlyAfterARestore) {
     reader.snapshot(3, listed(1) + listed(2) + item(restored.message()));
     check(reader.told == "restored 5;" && reader.market.isLive());
     check(throws<ProtocolError>([&] { reader.snapshot(99, listed(1)); }));
+}
+
+TEST(shouldRefuseTheSnapshotOfAnOldSite) {
+    Reader reader;
+    Encoded<events::SiteStateChanged> site;
+    site.takeoverId(5).siteState(events::SiteState::CLOSED);
+    reader.snapshot(20, listed(1) + item(site.message()));
+    check(reader.market.takeoverId() == 5);
+    site.siteState(events::SiteState::RETIRED);
+    check(throws<ProtocolError>([&] { reader.snapshot(99, listed(1) + item(site.message())); }));
 }
 
 TEST(shouldRecoverFromAnyDamagedPacket) {

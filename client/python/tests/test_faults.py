@@ -8,7 +8,7 @@ import httpx
 import pytest
 import websocket
 from conftest import PATIENCE, wait_until
-from tallystick import Client, HistoryLost, OutcomeUnknown, Refused, Unavailable
+from tallystick import Client, HistoryLost, OutcomeUnknown, OutdatedSite, Refused, Unavailable
 
 TIME = "2026-01-05T09:30:00Z"
 ORDER = {"time": TIME, "seq": 5, "orderID": "1", "ticker": "ABC"}
@@ -55,8 +55,8 @@ class Socket:
 class Scripted(Client):
     """A client of two gateways. It gets these responses over HTTP, and a list of messages for each socket."""
 
-    def __init__(self, *answers, sockets=(), patience=PATIENCE):
-        super().__init__(["http://127.0.0.1:1", "http://127.0.0.1:2"], "token", patience=patience)
+    def __init__(self, *answers, sockets=(), patience=PATIENCE, **options):
+        super().__init__(["http://127.0.0.1:1", "http://127.0.0.1:2"], "token", patience=patience, **options)
         self.answers, self.requests, self.subscriptions = list(answers), [], []
         self._gateways._http = httpx.Client(transport=httpx.MockTransport(self.answer))
         scripts = iter(sockets)
@@ -68,6 +68,26 @@ class Scripted(Client):
         if isinstance(answer, Exception):
             raise answer
         return answer if isinstance(answer, httpx.Response) else httpx.Response(200, json=answer)
+
+
+def site(takeover, body=ORDER, cluster="a"):
+    return httpx.Response(200, json=body, headers={"Tally-Takeover": f"{cluster * 16}-{takeover}"})
+
+
+@pytest.mark.parametrize("old", [site(0), site(4), httpx.Response(200, json={})])
+def test_sends_no_command_to_an_old_site(old):
+    first = Scripted(site(5))
+    first.buy("ABC", 1)
+
+    client = Scripted(old, site(5), site(5), takeovers=first.takeovers)
+    client.buy("ABC", 1)
+
+    assert [(each.method, each.url.port) for each in client.requests] == [("GET", 1), ("GET", 2), ("POST", 2)]
+    assert client.requests[2].headers["Tally-Takeover"] == "a" * 16 + "-5"
+    with pytest.raises(OutdatedSite, match="old site"):
+        Scripted(old, old, takeovers=first.takeovers).buy("ABC", 1)
+    other = site(0, cluster="b")
+    assert Scripted(other, other, takeovers=first.takeovers).buy("ABC", 1).ticker == "ABC"
 
 
 @pytest.mark.parametrize("fault", [httpx.ReadTimeout(""), error(504, "TIMEOUT"), error(429, "RATE_LIMITED")])

@@ -22,6 +22,8 @@ struct GatewayConfig {
     std::int32_t shard = -1;
     /// A gateway is given up after this silence. It sends a heartbeat every second.
     Nanos timeout = std::chrono::seconds(5);
+    /// The latest takeover that the program has seen of that cluster. A site without it is refused.
+    std::int64_t takeoverId = 0;
 };
 
 /// Why a session or a feed has ended for good.
@@ -31,7 +33,7 @@ struct Ending {
         FINISHED,
         /// Another client has taken the session. Do not attach again automatically.
         SUPERSEDED,
-        /// Key, certificate or attachment was rejected.
+        /// Key, certificate or attachment was rejected. With the reason SITE_RETIRED, a takeover has replaced the site.
         REJECTED,
         /// The exchange ended the attachment.
         TERMINATED,

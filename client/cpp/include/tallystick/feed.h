@@ -66,6 +66,8 @@ public:
     /// Of the last transaction.
     Seq packetSeq() const;
     std::int64_t engineTimeNs() const;
+    /// The latest takeover that it has seen, 0 for none. Store it for GatewayConfig::takeoverId.
+    std::int64_t takeoverId() const;
 
 private:
     struct Parts;

@@ -44,6 +44,8 @@ public:
     /// HOST:PORT of the gateway that it uses, or tries next.
     const std::string& gateway() const;
     std::int64_t clusterId() const;
+    /// The latest takeover that it has seen, 0 for none. Store it for GatewayConfig::takeoverId.
+    std::int64_t takeoverId() const;
     Id sessionId() const override;
     Seq nextClientSeq() const override;
     std::size_t unacknowledged() const;

@@ -2,7 +2,7 @@
 
 from .backtest import Backtest, Latency
 from .client import Client
-from .errors import BacktestFailed, HistoryLost, OutcomeUnknown, Refused, TallystickError, Unavailable
+from .errors import BacktestFailed, HistoryLost, OutcomeUnknown, OutdatedSite, Refused, TallystickError, Unavailable
 from .live import Live
 from .live_book import LiveBook
 from .models import (
@@ -51,6 +51,7 @@ __all__ = [
     "Nowait",
     "Order",
     "OutcomeUnknown",
+    "OutdatedSite",
     "Position",
     "Quote",
     "Refused",

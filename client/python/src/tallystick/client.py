@@ -12,6 +12,7 @@ from .gateways import Gateways
 from .models import Asset, Order, Tier, field_types
 from .orders import Quote, Side, Terms, order_fields
 from .reader import Reader, order_name, segment
+from .takeovers import Takeovers
 from .values import Number, to_decimal, to_json
 
 if TYPE_CHECKING:
@@ -34,12 +35,14 @@ class Client(Reader):
         patience: float = 30,
         tls: ssl.SSLContext | None = None,
         new_id: Callable[[], str] = lambda: uuid.uuid4().hex,
+        takeovers: str = "",
     ) -> None:
         """
         `url` is a gateway or several. The default is the variable TALLY_URL, with commas between several.
         `token` is the API token, needed for everything but market data. The default is TALLY_TOKEN.
         `timeout` is the seconds for one attempt. No attempt begins after `patience` seconds.
         `tls` has the certificates to trust, if not the usual ones. `new_id` generates command ids.
+        `takeovers` is that property of an earlier client. A site that they have replaced is refused.
         """
         url = url or os.environ.get("TALLY_URL")
         if not url:
@@ -47,7 +50,13 @@ class Client(Reader):
         urls = [each.strip() for each in (url.split(",") if isinstance(url, str) else url)]
         token = (os.environ.get("TALLY_TOKEN", "") if token is None else token).strip()
         super().__init__(Gateways(urls, token, timeout, patience, tls))
+        self._gateways.takeovers = Takeovers(takeovers)
         self._new_id = new_id
+
+    @property
+    def takeovers(self) -> str:
+        """The takeovers that it has seen, as text to store for the next client. Empty if there was none."""
+        return self._gateways.takeovers.text
 
     def post(self, path: str, *, request_id: str | None = None, **fields: Any) -> Any:
         """Sends any command under /api/v1, and returns the JSON of its response."""

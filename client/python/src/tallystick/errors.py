@@ -31,6 +31,10 @@ class Unavailable(TallystickError):
     """No gateway served the request in time. Nothing was done."""
 
 
+class OutdatedSite(Unavailable):
+    """The gateways that answer are of an old site, which a takeover has replaced. Nothing was done."""
+
+
 class OutcomeUnknown(TallystickError):
     """A command may have taken effect. Send it again with `request_id`, which for an order is its client order id."""
 

@@ -15,7 +15,8 @@ from typing import Any
 import httpx
 import websocket
 
-from .errors import OutcomeUnknown, Refused, Unavailable
+from .errors import OutcomeUnknown, OutdatedSite, Refused, Unavailable
+from .takeovers import HEADER, Takeovers
 
 log = logging.getLogger("tallystick")
 
@@ -25,6 +26,8 @@ _FIRST_PAUSE_SECONDS = 0.02
 _LONGEST_PAUSE_SECONDS = 1.0
 _TRANSIENT_STATUSES = (408, 429, 500, 502, 503, 504)
 _NOT_SENT = (httpx.ConnectError, httpx.ConnectTimeout, httpx.PoolTimeout, httpx.ProxyError)
+_CHECK_SECONDS = 1.0
+_OLD_SITE = "this is an old site of the exchange, which a takeover has replaced"
 _TOKEN = re.compile(r"tally_\w{16,}")
 _TLS_MISMATCH = re.compile("CERTIFICATE|UNKNOWN_CA|VERSION|PROTOCOL|HANDSHAKE_FAILURE|RECORD_LAYER_FAILURE")
 """OpenSSL's reasons when one side does not trust the other, or the two have no protocol in common."""
@@ -56,6 +59,9 @@ class Gateways:
         self.patience = patience
         self.history: int | None = None
         """When the exchange was last restored. It goes with each request, so a later restore rejects them."""
+        self.takeovers = Takeovers()
+        self._checked_until: dict[str, float] = {}
+        """By gateway. One of an earlier release ignores the takeover in a command, so it must be found out before."""
         self._current = 0
         self._tls = tls or (_default_trust() if any(url.startswith("https:") for url in self.urls) else None)
         self._headers = {"Authorization": f"Bearer {token}"} if token else {}
@@ -79,11 +85,17 @@ class Gateways:
         may_be_done = False
         attempts = 0
         unusable: set[int] = set()
+        failure: type[Unavailable] = Unavailable
         while True:
             index = self._current
             attempts += 1
             try:
                 answer = self._attempt(method, self.urls[index] + path, query, body, request_id)
+            except Unavailable as error:
+                problem = str(error)
+                if isinstance(error, OutdatedSite):
+                    failure = OutdatedSite
+                    unusable.add(index)
             except httpx.RequestError as error:
                 problem = describe(error)
                 if isinstance(error, httpx.LocalProtocolError) and not may_be_done:
@@ -113,7 +125,7 @@ class Gateways:
             else:
                 time.sleep(pause or 0)
                 continue
-            raise OutcomeUnknown(reason, request_id) if may_be_done and request_id else Unavailable(reason)
+            raise OutcomeUnknown(reason, request_id) if may_be_done and request_id else failure(reason)
 
     def _attempt(
         self, method: str, url: str, query: Mapping[str, Any] | None, body: Any, request_id: str | None
@@ -121,14 +133,42 @@ class Gateways:
         headers = {} if self.history is None else {"Tally-History": str(self.history)}
         if request_id and "clientOrderID" not in (body or ()):
             headers["Idempotency-Key"] = request_id
+        base = next(each for each in self.urls if url.startswith(each))
+        if self.takeovers.text:
+            headers[HEADER] = self.takeovers.text
+            if request_id and time.monotonic() >= self._checked_until.get(base, 0):
+                self._check_site(base)
         answer = self._http.request(method, url, params=query, json=body, headers=headers)
+        if not self._admits(base, answer):
+            if request_id and answer.status_code == 200:
+                raise OutcomeUnknown(f"{base} has accepted the command, but {_OLD_SITE}", request_id)
+            raise OutdatedSite(_OLD_SITE)
         if self.history is None and "Tally-History" in answer.headers:
             self.history = int(answer.headers["Tally-History"])
         return answer
 
+    def _admits(self, base: str, answer: httpx.Response) -> bool:
+        stated = answer.headers.get(HEADER)
+        self._checked_until[base] = 0 if stated is None else time.monotonic() + _CHECK_SECONDS
+        # The error of a proxy shows no site.
+        return self.takeovers.admits(stated) or (stated is None and answer.status_code != 200)
+
+    def _check_site(self, base: str) -> None:
+        """Raises Unavailable unless a gateway shows that it is of the current site."""
+        try:
+            answer = self._http.get(base + "/session")
+        except httpx.RequestError as error:
+            raise Unavailable(describe(error)) from None
+        if not self._admits(base, answer):
+            raise OutdatedSite(_OLD_SITE)
+        if HEADER not in answer.headers:
+            raise Unavailable(str(_refusal(answer)))
+
     def open_socket(self, index: int) -> websocket.WebSocket:
         """Connects to the WebSocket of a gateway. Raises Refused if no other attempt will help."""
         url = self.urls[index % len(self.urls)]
+        if self.takeovers.text:
+            self._check_site(url)
         address = httpx.URL(url)
         options: dict[str, Any] = {"sslopt": {"context": self._tls}} if self._tls else {}
         if _is_loopback(url):
@@ -137,7 +177,7 @@ class Gateways:
             direct = socket.create_connection((address.host, address.port or (443 if tls else 80)), _CONNECT_SECONDS)
             options["socket"] = tls.wrap_socket(direct, server_hostname=address.host) if tls else direct
         try:
-            return websocket.create_connection(
+            opened = websocket.create_connection(
                 "ws" + url.removeprefix("http") + "/ws",
                 timeout=_CONNECT_SECONDS,
                 header=self._headers,
@@ -150,6 +190,8 @@ class Gateways:
                 code = "UNAUTHENTICATED" if error.status_code == 401 else f"HTTP_{error.status_code}"
                 raise Refused({"code": code, "message": f"{url} rejected the WebSocket"}, error.status_code) from None
             raise
+        self.takeovers.admits((opened.getheaders() or {}).get(HEADER.lower()))
+        return opened
 
     def close(self) -> None:
         self._http.close()
@@ -162,6 +204,8 @@ def describe(error: Exception) -> str:
 
 def is_permanent(error: Exception) -> bool:
     """Whether an attempt at the same gateway will fail the same way until someone changes a setting."""
+    if isinstance(error, OutdatedSite):
+        return True
     if isinstance(error, websocket.WebSocketBadStatusException):
         return error.status_code < 500 and error.status_code not in _TRANSIENT_STATUSES
     if isinstance(error, (httpx.ProxyError, websocket.WebSocketProxyException)):

@@ -19,6 +19,7 @@ from .nowait import Nowait
 from .orders import Side, Terms
 from .paper import PaperProcess, decode
 from .rows import Rows
+from .takeovers import Takeovers
 from .values import Number, to_decimal
 
 if TYPE_CHECKING:
@@ -202,6 +203,7 @@ class _PaperGateway(Gateways):
     def __init__(self, paper: PaperProcess, patience: float) -> None:
         # The base class would load certificates, which would delay the start.
         self.urls, self.patience, self.history, self._current = [""], patience, None, 0
+        self.takeovers = Takeovers()
         self._paper = paper
         self._real: Gateways | None = None
 

@@ -10,7 +10,7 @@ from typing import Any
 
 import websocket
 
-from .errors import HistoryLost, Refused, Unavailable
+from .errors import HistoryLost, OutdatedSite, Refused, Unavailable
 from .gateways import Backoff, Gateways, describe, is_permanent, log
 from .values import to_json
 
@@ -78,7 +78,7 @@ class Subscription:
                         break
                 elif self._accept(message):
                     return message
-            except (OSError, websocket.WebSocketException, _Broken) as error:
+            except (OSError, websocket.WebSocketException, _Broken, Unavailable) as error:
                 self._fail_over(error)
         return None
 
@@ -170,7 +170,8 @@ class Subscription:
         if self._permanent_failures == len(self._gateways.urls):
             self._permanent_failures, self._backoff = 0, None
             self._retry_at = time.monotonic() + _UNUSABLE_PAUSE_SECONDS
-            raise Unavailable(f"no gateway can serve the channel, and retrying will not help: {problem}") from None
+            failure = OutdatedSite if isinstance(error, OutdatedSite) else Unavailable
+            raise failure(f"no gateway can serve the channel, and retrying will not help: {problem}") from None
         self._backoff = self._backoff or Backoff(self._gateways.patience)
         pause = self._backoff.next_pause()
         if pause is None:

@@ -82,6 +82,9 @@
         <field name="nextReportSeq" id="5003" type="Sequence" description="Next reportSeq that will be assigned"/>
         <field name="oldestReportSeq" id="5004" type="Sequence" description="Oldest report still held; nextReportSeq where none is"/>
         <field name="sessionId" id="5005" type="Id"/>
+        <field name="clusterId" id="6810" type="Hash64" sinceVersion="4" description="Absent, with the next two, unless the site has taken over or is retired"/>
+        <field name="takeoverId" id="6811" type="Count" sinceVersion="4" description="Of the latest takeover in this history, 0 for none"/>
+        <field name="retired" id="6812" type="uint8" sinceVersion="4" description="1 if another site has taken over"/>
         <group name="restores" id="6404" dimensionType="groupSizeEncoding" sinceVersion="3" description="The last 32 restores from a backup, the oldest first. Absent if there was none">
             <field name="generation" id="6400" type="Count"/>
             <field name="restoreSeq" id="6403" type="Count" description="The number of its ExchangeRestored"/>

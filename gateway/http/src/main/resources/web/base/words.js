@@ -102,6 +102,7 @@ const REASONS = {
   FINAL_PRICE: "its instrument has expired",
   AMENDED: "it does not fit the new terms of its instrument",
   DELISTED: "its instrument was delisted",
+  TAKEOVER: "the exchange moved to another site",
   FROZEN: "your money is frozen",
   MONEY_HELD: "your money is held after a restore",
 };

@@ -5,6 +5,8 @@ import { follow, hasChanges, state } from "../base/state.js";
 
 const TIMEOUT_MS = 15_000;
 const underWay = new Set();
+/** The latest takeover that any gateway has stated, by cluster. */
+const takeovers = new Map();
 
 class RequestError extends Error {
   /** Status 0 means that no response came. */
@@ -31,10 +33,20 @@ export const assetPath = (asset) => `/assets/${encodeURIComponent(assetName(asse
 
 export const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
+/** A gateway of an earlier release states no takeover, and ignores the one in the request. */
+function admitsSite(response) {
+  const stated = response.headers.get("Tally-Takeover");
+  for (const [, cluster, id] of (stated ?? "").matchAll(/(\w+)-(\d+)/g)) {
+    if (Number(id) > (takeovers.get(cluster) ?? 0)) takeovers.set(cluster, Number(id));
+  }
+  return stated !== null || takeovers.size === 0;
+}
+
 export async function request(method, path, body, { headers, timeoutMs = TIMEOUT_MS } = {}) {
   const call = { gateway: state.link.gateway, control: new AbortController() };
   const timer = setTimeout(() => call.control.abort(), timeoutMs);
   underWay.add(call);
+  const seen = takeovers.size > 0 && { "Tally-Takeover": [...takeovers].map((each) => each.join("-")).join() };
   let response;
   let answer;
   try {
@@ -42,7 +54,7 @@ export async function request(method, path, body, { headers, timeoutMs = TIMEOUT
       method,
       credentials: "include",
       signal: call.control.signal,
-      headers: { ...headers, ...(body && { "Content-Type": "application/json" }) },
+      headers: { ...headers, ...seen, ...(body && { "Content-Type": "application/json" }) },
       body: JSON.stringify(body),
     });
     const type = response.ok && response.headers.get("Content-Type")?.split(";")[0];
@@ -53,6 +65,10 @@ export async function request(method, path, body, { headers, timeoutMs = TIMEOUT
   } finally {
     clearTimeout(timer);
     underWay.delete(call);
+  }
+  if (!admitsSite(response) && response.ok) {
+    const message = "This gateway is of an old site, which a takeover has replaced.";
+    throw new RequestError(method === "GET" ? 503 : 502, { code: "OUTDATED_SITE", message });
   }
   if (!response.ok) throw new RequestError(response.status, answer);
   return markRows(answer);

@@ -17,6 +17,7 @@ let lastId = 0;
 let silentTicks = 0;
 let beatsWithoutCluster = 0;
 let isRebuilding = false;
+let hasMetOldSite = false;
 let namesHistory = false;
 
 const keyOf = ({ channel, asset, interval }) => JSON.stringify([channel, asset, interval]);
@@ -117,6 +118,7 @@ function onHello({ clusterID: clusterId, history, shards = [] }) {
   }
   if (isRestored) problem("The exchange was restored from a backup. Orders and trades since the backup are lost");
   isRebuilding = false;
+  hasMetOldSite = false;
   namesHistory = history !== undefined;
   state.link.open = true;
   for (const subscription of subscriptions.values()) {
@@ -188,6 +190,7 @@ const HANDLERS = {
 
 function whyStale() {
   if (isRebuilding) return "The exchange's history has diverged, and the gateway is reloading it";
+  if (hasMetOldSite && !state.link.open) return "The exchange has moved to another site, and this is the old one";
   if (!state.link.open) return failures > 0 ? "No gateway is responding. Trying again" : "Connecting";
   if (silentTicks > STALE_TICKS) return "The gateway is not responding";
   if (beatsWithoutCluster > 0) return "The gateway has lost its connection to the exchange";
@@ -231,9 +234,9 @@ function tryNextGateway() {
 export async function connect(gateway = state.link.gateway) {
   const mine = disconnect();
   set({ link: { ...state.link, gateway } });
-  const session = await request("GET", "/session", undefined, { timeoutMs: GIVE_UP_TICKS * 1000 }).catch(
-    () => undefined,
-  );
+  const session = await request("GET", "/session", undefined, { timeoutMs: GIVE_UP_TICKS * 1000 }).catch((error) => {
+    hasMetOldSite ||= error.code === "OUTDATED_SITE";
+  });
   if (mine !== attempt) return;
   if (!session) return tryNextGateway();
   // The content security policy allows only the peers of the gateway that served the page.

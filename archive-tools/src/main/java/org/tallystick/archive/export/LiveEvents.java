@@ -1,6 +1,8 @@
 package org.tallystick.archive.export;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.IdleStrategy;
@@ -17,6 +19,8 @@ import org.tallystick.client.EventStreamException;
 import org.tallystick.client.EventStreamListener;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.EventsPurgedException;
+import org.tallystick.client.access.OutdatedSiteException;
+import org.tallystick.client.access.Takeovers;
 import org.tallystick.client.internal.EventRecord;
 import org.tallystick.client.internal.NodeEvents;
 import org.tallystick.client.internal.WholeRecord;
@@ -36,11 +40,14 @@ final class LiveEvents implements EventStreamListener {
     private final JobProgress progress;
     private final EventRecord backup;
     private final List<ArchiveAddress> addresses;
+    private final Takeovers takeovers;
+    private final Set<String> refused = new HashSet<>();
     private IdleStrategy idle;
     private String node = "the nodes";
     private String lost = "";
 
-    LiveEvents(List<ArchiveAddress> archives, EventRecord backup, JobProgress progress) {
+    LiveEvents(List<ArchiveAddress> archives, EventRecord backup, JobProgress progress, Takeovers takeovers) {
+        this.takeovers = takeovers;
         this.backup = backup;
         this.addresses = archives;
         this.archives = archives.stream().map(address -> CHANNEL + address).toList();
@@ -59,7 +66,8 @@ final class LiveEvents implements EventStreamListener {
             if (begin.lastSeq() > 0) {
                 begin.checkCluster(clusterId(config, isStopped));
             }
-            EventRecord record = new WholeRecord(new NodeEvents(() -> config, this), backup, progress::onNotice);
+            EventRecord record =
+                    new WholeRecord(new NodeEvents(() -> config, this, takeovers), backup, progress::onNotice);
             try (EventRecord.Cursor reader = record.read(begin.place(), feed)) {
                 if (feed.isRebuilding()) {
                     checkHistory(record, feed.fed().place(), isStopped);
@@ -127,6 +135,7 @@ final class LiveEvents implements EventStreamListener {
     @Override
     public void onNode(String archive, long position) {
         node = archive.substring(CHANNEL.length());
+        refused.clear();
         lost = "";
         progress.onNotice("reading from " + node);
     }
@@ -138,6 +147,17 @@ final class LiveEvents implements EventStreamListener {
         if (!now.equals(lost)) {
             lost = now;
             progress.onNotice(now);
+        }
+    }
+
+    /** Ends after a round over all nodes, because it holds the store's lock, which the new site's export needs. */
+    @Override
+    public void onOutdatedSite(String archive, OutdatedSiteException refusal) {
+        if (!refused.add(archive)) {
+            throw new ExportException(
+                    "the store belongs to the site of takeover " + refusal.seenId()
+                            + ", which has replaced these nodes. Nothing of theirs was written; export them into another store",
+                    refusal);
         }
     }
 }

@@ -11,7 +11,9 @@ import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.store.RowStore;
+import org.tallystick.archive.store.StoredTakeovers;
 import org.tallystick.archive.table.ExportCheckpoint;
+import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.RowBatch;
 import org.tallystick.archive.table.RowSink;
@@ -31,6 +33,11 @@ public record StoreExport(RowStore store, ExportOptions options, JobProgress pro
                 feed.acrossClockResets(timeNs -> EventReader.lastClockReset(node, timeNs));
                 String damage = new RecordedEvents(node).read(feed, progress, isStopped);
                 ExportCheckpoint to = feed.isRebuilding() && isStopped.getAsBoolean() ? from : feed.finish();
+                if (feed.takeoverId() > 0) {
+                    StoredTakeovers takeovers = new StoredTakeovers(store);
+                    takeovers.seen().add(to.clusterId(), feed.takeoverId());
+                    takeovers.save();
+                }
                 long loadedNs = System.nanoTime();
                 if (!isStopped.getAsBoolean()) {
                     finish();
@@ -64,12 +71,18 @@ public record StoreExport(RowStore store, ExportOptions options, JobProgress pro
         long beginNs = System.nanoTime();
         try (store) {
             ExportCheckpoint from = open();
-            FinishedWhenCaughtUp sink = new FinishedWhenCaughtUp(onWritten);
+            StoredTakeovers takeovers = new StoredTakeovers(store);
+            FinishedWhenCaughtUp sink = new FinishedWhenCaughtUp(onWritten, takeovers);
             try (ExportFeed feed = feed(from, untilNs, sink)) {
-                new LiveEvents(archives, backup == null ? null : new FolderEvents(backup), progress)
+                new LiveEvents(archives, backup == null ? null : new FolderEvents(backup), progress, takeovers.seen())
                         .read(feed, isStopped, () -> sink.isCaughtUp = true);
                 ExportCheckpoint to = feed.isRebuilding() ? from : feed.finish();
                 return new ExportResult(from, to, System.nanoTime() - beginNs - sink.indexNs, sink.indexNs, null);
+            } catch (ExportException e) {
+                if (e.isOfDivergedHistory()) {
+                    takeovers.save();
+                }
+                throw e;
             }
         }
     }
@@ -93,16 +106,19 @@ public record StoreExport(RowStore store, ExportOptions options, JobProgress pro
     /** Builds the indexes once, on the writing thread, after the backlog is written. */
     private final class FinishedWhenCaughtUp implements RowSink {
         private final Consumer<ExportCheckpoint> onWritten;
+        private final StoredTakeovers takeovers;
         private volatile boolean isCaughtUp;
         private volatile long indexNs;
         private boolean isFinished;
 
-        FinishedWhenCaughtUp(Consumer<ExportCheckpoint> onWritten) {
+        FinishedWhenCaughtUp(Consumer<ExportCheckpoint> onWritten, StoredTakeovers takeovers) {
+            this.takeovers = takeovers;
             this.onWritten = onWritten;
         }
 
         @Override
         public void write(RowBatch batch) {
+            takeovers.save();
             store.write(batch);
             onWritten.accept(batch.checkpoint());
             if (isCaughtUp && !isFinished) {

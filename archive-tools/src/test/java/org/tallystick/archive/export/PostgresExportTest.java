@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,7 @@ import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.store.OldStores;
 import org.tallystick.archive.store.RowStore;
+import org.tallystick.archive.store.StoredTakeovers;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
@@ -76,6 +78,21 @@ final class PostgresExportTest extends StoreExportContract {
 
         assertClean(address() + "_before_7");
         assertThrows(ExportException.class, () -> OldStores.setAside(address(), false, "_before_7"));
+    }
+
+    @Test
+    void shouldKeepTheTakeoverAtTheAddressOfARenamedStore() {
+        try (RowStore store = RowStore.at(address())) {
+            store.open(ExportOptions.ALL);
+            StoredTakeovers takeovers = new StoredTakeovers(store);
+            takeovers.seen().add(-9, 5);
+            takeovers.save();
+        }
+        OldStores.setAside(address(), false, "_before_7");
+        try (RowStore store = RowStore.at(address())) {
+            store.open(ExportOptions.ALL);
+            assertEquals(Map.of(-9L, 5L), new StoredTakeovers(store).seen().all());
+        }
     }
 
     @Test

@@ -64,7 +64,9 @@ public final class ClusterWait {
                 if (connection.lastFailure() instanceof ExchangeFullException) {
                     return null;
                 }
-                if (System.nanoTime() - beganNs >= SILENT_NS) {
+                if (connection.outdatedSite() != null) {
+                    tell(connection.siteObstacle());
+                } else if (System.nanoTime() - beganNs >= SILENT_NS) {
                     tell("no leader answers: is the cluster running, and can it reach this machine?");
                 }
             }

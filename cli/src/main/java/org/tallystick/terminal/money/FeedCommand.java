@@ -69,8 +69,13 @@ final class FeedCommand extends DeskCommand {
     private static final Duration MAX_DELAY = Duration.ofSeconds(1);
 
     /** After these, no later line can succeed. */
-    private static final List<RejectReason> FINAL_REFUSALS =
-            List.of(RejectReason.NOT_AUTHORIZED, RejectReason.MISSING_ROLE, RejectReason.KEY_REVOKED);
+    private static final List<RejectReason> FINAL_REFUSALS = List.of(
+            RejectReason.NOT_AUTHORIZED,
+            RejectReason.MISSING_ROLE,
+            RejectReason.KEY_REVOKED,
+            RejectReason.SITE_RETIRED);
+
+    private final DeferredPrices deferred = new DeferredPrices(this::warn);
 
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "Default: standard input, which is also -.")
     private String file = STANDARD_INPUT;
@@ -206,8 +211,10 @@ final class FeedCommand extends DeskCommand {
 
     private void feed(PriceLines lines) throws IOException {
         long period = fundingPeriod();
-        while (!lines.isOver() || !latest.isEmpty()) {
-            PriceLine line = lines.poll();
+        while (!lines.isOver() || !latest.isEmpty() || !deferred.isEmpty()) {
+            deferred.takeDue().forEach(this::take);
+            // A replay skips nothing, so it stops reading.
+            PriceLine line = isReplay && !deferred.isEmpty() ? null : lines.poll();
             boolean isBusy = line != null;
             if (line != null) {
                 take(line);
@@ -354,8 +361,22 @@ final class FeedCommand extends DeskCommand {
         return instruments.computeIfAbsent(name, directory()::instrument);
     }
 
-    /** The mark comes first, because an index needs one. */
     private void send(Tradable instrument, PriceLine line) {
+        if (deferred.replace(instrument.symbol(), line)) {
+            return;
+        }
+        try {
+            sendNow(instrument, line);
+        } catch (CommandFailure e) {
+            if (!e.is(RejectReason.SITE_CLOSED)) {
+                throw e;
+            }
+            deferred.add(instrument.symbol(), line);
+        }
+    }
+
+    /** The mark comes first, because an index needs one. */
+    private void sendNow(Tradable instrument, PriceLine line) {
         BigDecimal price = line.price();
         if (line.problem() != null && isFarBelowMark(instrument, price)) {
             throw new CommandFailure(RejectReason.BAD_VALUE, line.problem());

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.Shard;
@@ -149,10 +150,14 @@ public final class BinaryCommand extends TallyCommand {
 
     private void serve(List<ExchangeEndpoint> exchanges, InetSocketAddress address, ServerCertificate certificate)
             throws InterruptedException {
+        Path folder = server.folder(connection);
+        if (folder != null) {
+            exchanges.forEach(exchange -> exchange.takeovers().keepIn(folder, this::log));
+        }
         try (BinaryGateway gateway = BinaryGateway.launch(
                 new BinaryConfig(exchanges, address, certificate, maxClients, BinaryConfig.TIMEOUT, this::log))) {
             pages.metrics(gateway::metrics);
-            SlowCheck<Boolean> lacksLeaders = leaderCheck(exchanges);
+            SlowCheck<Boolean> lacksLeaders = leaderCheck(exchanges, gateway);
             pages.shows(certificate).readiness(() -> lacksLeaders.get() ? MetricsPages.NO_LEADER : gateway.obstacle());
             pages.liveness(gateway::stall);
             say("Binary       %s", gateway.url());
@@ -160,6 +165,8 @@ public final class BinaryCommand extends TallyCommand {
             while (!stop.await(1, TimeUnit.SECONDS)) {
                 // Throws what has stopped the gateway.
                 gateway.ended().getNow(null);
+                // It must see a takeover even if nobody logs on, or asks whether it is ready.
+                lacksLeaders.get();
                 if (certificate != null) {
                     certificate.watch(this::log);
                 }
@@ -171,9 +178,10 @@ public final class BinaryCommand extends TallyCommand {
     }
 
     /** Whether all shards lack a leader. */
-    private static SlowCheck<Boolean> leaderCheck(List<ExchangeEndpoint> exchanges) {
-        List<LeaderProbe> probes = exchanges.stream()
-                .map(exchange -> new LeaderProbe(((RemoteExchange) exchange).members()))
+    private static SlowCheck<Boolean> leaderCheck(List<ExchangeEndpoint> exchanges, BinaryGateway gateway) {
+        List<LeaderProbe> probes = IntStream.range(0, exchanges.size())
+                .mapToObj(i ->
+                        new LeaderProbe(((RemoteExchange) exchanges.get(i)).members(), site -> gateway.onSite(i, site)))
                 .toList();
         SlowCheck<Boolean> check = new SlowCheck<>(
                 false,

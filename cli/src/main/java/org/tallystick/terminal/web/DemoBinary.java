@@ -16,6 +16,7 @@ import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.access.Takeovers;
 import org.tallystick.client.market.PublicFeedConfig;
 import org.tallystick.gateway.binary.BinaryConfig;
 import org.tallystick.gateway.binary.BinaryGateway;
@@ -104,6 +105,11 @@ final class DemoBinary {
     }
 
     private record WithFeed(ExchangeEndpoint exchange, String feed) implements ExchangeEndpoint {
+        @Override
+        public Takeovers takeovers() {
+            return exchange.takeovers();
+        }
+
         @Override
         public ConnectionConfig connectionConfig(String principal) {
             return exchange.connectionConfig(principal);

@@ -129,6 +129,9 @@ public final class FixCommand extends TallyCommand {
         Path folder = server.folder(connection);
         Path logFile = logFile(folder, address.getPort());
         try (RemoteExchange exchange = wait.untilRouted(way::open)) {
+            if (folder != null) {
+                exchange.takeovers().keepIn(folder, log);
+            }
             wait.awaitLeader(exchange);
             connection.ensureGenesis(exchange);
             FixConfig config = new FixConfig(

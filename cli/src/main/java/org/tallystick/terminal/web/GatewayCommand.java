@@ -246,6 +246,7 @@ public final class GatewayCommand extends TallyCommand {
         try (Gateway gateway = listen()) {
             ClusterWait wait = new ClusterWait(stop::isDone, gateway::notReady, this::log);
             try (RemoteExchange exchange = isPatient ? wait.untilRouted(way::open) : way.open()) {
+                exchange.takeovers().keepIn(server.folder(connection), this::log);
                 if (isPatient) {
                     wait.awaitLeader(exchange);
                 }

@@ -2,6 +2,7 @@ package org.tallystick.client;
 
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.entry.AlreadyAppliedDecoder;
@@ -32,6 +33,7 @@ final class AnswerRouter {
     private final PendingGenesis genesis;
     private final ConnectionListener listener;
     private final Consumer<RejectReason> onCut;
+    private final Predicate<NegotiationResponseDecoder> admitsSite;
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final NegotiationResponseDecoder negotiationResponse = new NegotiationResponseDecoder();
@@ -48,7 +50,12 @@ final class AnswerRouter {
     private final ReportHeaderDecoder reportHeader = new ReportHeaderDecoder();
 
     AnswerRouter(
-            OpenSessions sessions, PendingGenesis genesis, ConnectionListener listener, Consumer<RejectReason> onCut) {
+            OpenSessions sessions,
+            PendingGenesis genesis,
+            ConnectionListener listener,
+            Consumer<RejectReason> onCut,
+            Predicate<NegotiationResponseDecoder> admitsSite) {
+        this.admitsSite = admitsSite;
         this.onCut = onCut;
         this.sessions = sessions;
         this.genesis = genesis;
@@ -85,7 +92,9 @@ final class AnswerRouter {
         switch (templateId) {
             case NegotiationResponseDecoder.TEMPLATE_ID -> {
                 NegotiationResponseDecoder answer = negotiationResponse.wrapAndApplyHeader(message, 0, header);
-                tell(sessions.byAttachId(answer.attachId()), SessionDialog::onNegotiationResponse, answer);
+                if (admitsSite.test(answer)) {
+                    tell(sessions.byAttachId(answer.attachId()), SessionDialog::onNegotiationResponse, answer);
+                }
             }
             case NegotiationRejectDecoder.TEMPLATE_ID -> {
                 NegotiationRejectDecoder answer = negotiationReject.wrapAndApplyHeader(message, 0, header);

@@ -1,5 +1,6 @@
 package org.tallystick.client;
 
+import org.tallystick.client.access.OutdatedSiteException;
 import org.tallystick.codecs.entry.GenesisAckDecoder;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.entry.OpenAckDecoder;
@@ -26,6 +27,14 @@ public interface ConnectionListener {
      * @param ack the answer, valid during the call only
      */
     default void onOpenAck(OpenAckDecoder ack) {}
+
+    /**
+     * The connection has reached a site that a takeover has replaced, and keeps trying its addresses. Called once, until it has
+     * reached another site.
+     *
+     * @param refusal has both takeover ids
+     */
+    default void onOutdatedSite(OutdatedSiteException refusal) {}
 
     /**
      * A message that named no session of this connection was refused.

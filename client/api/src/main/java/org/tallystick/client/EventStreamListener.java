@@ -1,5 +1,7 @@
 package org.tallystick.client;
 
+import org.tallystick.client.access.OutdatedSiteException;
+
 /** Hears from which node an {@link EventStreamReader} reads. Called from {@link EventStreamReader#poll}. */
 public interface EventStreamListener {
     /**
@@ -17,4 +19,12 @@ public interface EventStreamListener {
      * @param detail  why, as far as it is known
      */
     default void onNodeLost(String archive, String detail) {}
+
+    /**
+     * A node is skipped, because a takeover has replaced its site. {@link #onNodeLost} was called before.
+     *
+     * @param archive its control channel
+     * @param refusal has both takeover ids
+     */
+    default void onOutdatedSite(String archive, OutdatedSiteException refusal) {}
 }

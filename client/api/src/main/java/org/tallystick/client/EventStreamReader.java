@@ -14,7 +14,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NoOpLock;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.access.OutdatedSiteException;
+import org.tallystick.client.access.Takeovers;
 import org.tallystick.client.transport.ArchiveReplay;
+import org.tallystick.client.transport.ArchiveSite;
 import org.tallystick.client.transport.ClientCredentials;
 import org.tallystick.client.transport.DriverClient;
 import org.tallystick.client.transport.OwnAddress;
@@ -62,6 +65,7 @@ public final class EventStreamReader implements AutoCloseable {
     private OwnAddress ownAddress;
 
     private EventStreamConfig config;
+    private ArchiveSite site = new ArchiveSite(new Takeovers());
     private State state = State.WAITING;
     private int node;
     private AeronArchive.AsyncConnect connect;
@@ -117,6 +121,22 @@ public final class EventStreamReader implements AutoCloseable {
     }
 
     /**
+     * Shares what the client has seen of takeovers. The reader skips the nodes of an old site. Call it before the first poll.
+     *
+     * @param seen as from {@code ExchangeEndpoint.takeovers()}
+     * @return this
+     */
+    public EventStreamReader takeovers(Takeovers seen) {
+        site = new ArchiveSite(seen);
+        return this;
+    }
+
+    /** {@return why it has refused the last node that answered, or null} It keeps trying all nodes. */
+    public OutdatedSiteException outdatedSite() {
+        return site.refusal();
+    }
+
+    /**
      * Reads what has arrived. Waits only for the answer of an archive that is asked for a replay. Whatever a node does, it
      * is told to the listener and another one is tried; what is thrown ends the reader, and is thrown again by the next call.
      *
@@ -145,6 +165,12 @@ public final class EventStreamReader implements AutoCloseable {
             lastFailure = e;
             lose(nowNs, e.getMessage());
             endIfRefused(ClientCredentials.refusalOfReader(e, config.key()));
+            return 1;
+        } catch (OutdatedSiteException e) {
+            String refused = config.archives().get(node);
+            lastFailure = e;
+            lose(nowNs, e.getMessage());
+            listener.onOutdatedSite(refused, e);
             return 1;
         } catch (EventStreamException e) {
             failure = e;
@@ -243,6 +269,7 @@ public final class EventStreamReader implements AutoCloseable {
     /** Begins to read where the chain is to go on, or to search for it. */
     private void begin(long nowNs) {
         recording = RecordedStream.find(archive, chain.position());
+        site.ask(archive, credentials.clusterId(), nowNs);
         if (recording == null) {
             lose(nowNs, "the archive holds no event stream");
             return;
@@ -371,6 +398,9 @@ public final class EventStreamReader implements AutoCloseable {
             String error = archive.pollForErrorResponse();
             if (error != null) {
                 throw new AeronException(error);
+            }
+            if (site.isDue(nowNs)) {
+                site.ask(archive, credentials.clusterId(), nowNs);
             }
         }
         int fragments = replay.poll(onFragment, FRAGMENT_LIMIT, nowNs);

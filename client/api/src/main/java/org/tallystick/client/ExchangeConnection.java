@@ -17,18 +17,23 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeFullException;
+import org.tallystick.client.access.OutdatedSiteException;
+import org.tallystick.client.access.Takeovers;
 import org.tallystick.client.transport.AeronClusterLink;
 import org.tallystick.client.transport.BundlingSender;
 import org.tallystick.client.transport.ClusterLink;
 import org.tallystick.client.transport.GatewayAddress;
+import org.tallystick.client.transport.SiteCheck;
 import org.tallystick.client.transport.TcpLink;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.bundle.BundleReader;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
+import org.tallystick.codecs.entry.NegotiationResponseDecoder;
 import org.tallystick.codecs.entry.OpenRequestEncoder;
 import org.tallystick.codecs.entry.RulesUpgradeEncoder;
+import org.tallystick.codecs.internal.StatedSite;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.types.RejectReason;
 
@@ -48,7 +53,8 @@ public final class ExchangeConnection implements AutoCloseable {
     private final EpochNanoClock wallClock;
     private final LongSupplier tokens;
     private final OpenSessions sessions = new OpenSessions();
-    private final Recoveries recoveries = new Recoveries();
+    private final Recoveries recoveries;
+    private final SiteCheck site;
     private final PendingGenesis pendingGenesis = new PendingGenesis();
     private final UnsafeBuffer out = new UnsafeBuffer(new byte[512]);
     private final Outbound outbound = new Sending();
@@ -61,6 +67,7 @@ public final class ExchangeConnection implements AutoCloseable {
     private long givenAttachId;
     private boolean hasBeenConnected;
     private boolean hasEnded;
+    private boolean hasToldRefusal;
 
     ExchangeConnection(
             ClusterLink.Factory factory,
@@ -79,6 +86,20 @@ public final class ExchangeConnection implements AutoCloseable {
             EpochNanoClock wallClock,
             LongSupplier tokens,
             ConnectionListener listener) {
+        this(factory, timeout, idle, clock, wallClock, tokens, listener, new Takeovers());
+    }
+
+    private ExchangeConnection(
+            ClusterLink.Factory factory,
+            Duration timeout,
+            IdleStrategy idle,
+            NanoClock clock,
+            EpochNanoClock wallClock,
+            LongSupplier tokens,
+            ConnectionListener listener,
+            Takeovers seen) {
+        site = new SiteCheck(seen);
+        recoveries = new Recoveries(seen);
         this.wallClock = wallClock;
         this.tokens = tokens;
         this.timeout = timeout;
@@ -103,7 +124,19 @@ public final class ExchangeConnection implements AutoCloseable {
      * @throws IllegalStateException   where Java was started without the {@linkplain JvmFlags flags} that are needed
      */
     public static ExchangeConnection connect(ConnectionConfig config, ConnectionListener listener) {
-        ExchangeConnection connection = open(config, listener);
+        return connect(config, listener, new Takeovers());
+    }
+
+    /**
+     * Connects and waits, or throws an {@link OutdatedSiteException} if it reaches only an old site.
+     *
+     * @param config   how to reach the exchange
+     * @param listener receives what concerns no session
+     * @param seen     shared with the client's other connections and readers
+     * @return the connection
+     */
+    public static ExchangeConnection connect(ConnectionConfig config, ConnectionListener listener, Takeovers seen) {
+        ExchangeConnection connection = open(config, listener, seen);
         try {
             connection.awaitConnected();
             return connection;
@@ -122,6 +155,18 @@ public final class ExchangeConnection implements AutoCloseable {
      * @throws IllegalStateException where Java was started without the {@linkplain JvmFlags flags} that are needed
      */
     public static ExchangeConnection open(ConnectionConfig config, ConnectionListener listener) {
+        return open(config, listener, new Takeovers());
+    }
+
+    /**
+     * Begins to connect, to a site that has the takeovers that the client has seen.
+     *
+     * @param config   how to reach the exchange
+     * @param listener receives what concerns no session
+     * @param seen     shared with the client's other connections and readers
+     * @return the connection
+     */
+    public static ExchangeConnection open(ConnectionConfig config, ConnectionListener listener, Takeovers seen) {
         JvmFlags.checkClient();
         config.validate();
         ExchangeConnection connection = new ExchangeConnection(
@@ -131,7 +176,10 @@ public final class ExchangeConnection implements AutoCloseable {
                 config.timeout(),
                 config.idle(),
                 SystemNanoClock.INSTANCE,
-                listener);
+                HighResolutionClock::epochNanos,
+                new SecureRandom()::nextLong,
+                listener,
+                seen);
         connection.shard = config.shard();
         if (GatewayAddress.isOne(config.ingressChannel())) {
             connection.recoverFrom(() -> EventStreamConfig.of("", List.of(config.ingressChannel()))
@@ -170,7 +218,11 @@ public final class ExchangeConnection implements AutoCloseable {
             if (hasEnded && link.lastFailure() != null) {
                 throw link.lastFailure();
             }
-            if (clock.nanoTime() - deadlineNs >= 0) {
+            boolean isLate = clock.nanoTime() - deadlineNs >= 0;
+            if (outdatedSite() != null && (isLate || link.lastFailure() instanceof OutdatedSiteException)) {
+                throw outdatedSite();
+            }
+            if (isLate) {
                 throw new TimeoutException("not connected in " + timeout
                         + (link.lastFailure() == null
                                 ? ""
@@ -310,11 +362,21 @@ public final class ExchangeConnection implements AutoCloseable {
             return 0;
         }
         nowNs = clock.nanoTime();
+        if (link.isConnected() && site.isOvertaken()) {
+            sender.discard();
+            link.onOutdated();
+        }
         sender.endInPoll(nowNs);
         if (events.undelivered > 0) {
             events.deliverBundle();
         }
         int work = link.poll(nowNs) + recoveries.poll();
+        if (hasToldRefusal == (outdatedSite() == null)) {
+            hasToldRefusal = !hasToldRefusal;
+            if (hasToldRefusal) {
+                listener.onOutdatedSite(outdatedSite());
+            }
+        }
         if (!link.isConnected()) {
             return work;
         }
@@ -356,6 +418,16 @@ public final class ExchangeConnection implements AutoCloseable {
     /** {@return the refusal of its key or name that has ended the connection, or null} */
     public AccessRefusedException refusal() {
         return link.lastFailure() instanceof AccessRefusedException refusal ? refusal : null;
+    }
+
+    /** {@return why it has refused the last site that answered, or null} It keeps trying all its addresses. For any thread. */
+    public OutdatedSiteException outdatedSite() {
+        return site.refusal();
+    }
+
+    /** {@return a sentence if the last site that answered was refused or is retired, else null} For any thread. */
+    public String siteObstacle() {
+        return site.obstacle();
     }
 
     NanoClock clock() {
@@ -465,10 +537,27 @@ public final class ExchangeConnection implements AutoCloseable {
 
     private final class Link implements ClusterLink.Listener {
         private final AnswerRouter router =
-                new AnswerRouter(sessions, pendingGenesis, listener, reason -> link.onCut(reason));
+                new AnswerRouter(sessions, pendingGenesis, listener, reason -> link.onCut(reason), this::admitsSite);
         private final BundleReader bundle = new BundleReader();
         /** Messages of the bundle that no listener has got yet, because one threw. */
         private int undelivered;
+
+        @Override
+        public SiteCheck site() {
+            return site;
+        }
+
+        /** A client without a key gets no challenge, and learns of the site only here. */
+        private boolean admitsSite(NegotiationResponseDecoder response) {
+            boolean isStated = response.takeoverId() != NegotiationResponseDecoder.takeoverIdNullValue();
+            boolean isAdmitted = isStated
+                    ? site.admits(new StatedSite(response.clusterId(), response.takeoverId(), response.retired() != 0))
+                    : challenge() != null || site.admits(StatedSite.ofWord(0, 0));
+            if (!isAdmitted) {
+                link.onOutdated();
+            }
+            return isAdmitted;
+        }
 
         @Override
         public void onConnected(long connectionId) {

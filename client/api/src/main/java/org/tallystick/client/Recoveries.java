@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.tallystick.client.access.Takeovers;
 import org.tallystick.client.transport.GapReader;
 
 /** The sessions of a connection that recover reports, and where they get them. */
@@ -17,6 +18,12 @@ final class Recoveries implements AutoCloseable {
     Duration timeout = Duration.ofSeconds(30);
 
     private final List<ReportRecovery> running = new ArrayList<>();
+
+    private final Takeovers seen;
+
+    Recoveries(Takeovers seen) {
+        this.seen = seen;
+    }
 
     /** Returns null if there is no history to ask. */
     ReportRecovery begin(ReportRecovery.Session session, long fromReportSeq) {
@@ -40,7 +47,7 @@ final class Recoveries implements AutoCloseable {
 
     private GapReader open(EventStreamConfig config, GapReader.Gap gap, long to) {
         try {
-            return new GapReader(config, timeout, gap, to);
+            return new GapReader(config, timeout, gap, to, seen);
         } catch (IllegalArgumentException e) {
             // The file of trusted certificates has become unreadable.
             return null;

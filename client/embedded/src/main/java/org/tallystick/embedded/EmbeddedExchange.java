@@ -22,6 +22,7 @@ import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.FrameReader;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.access.Takeovers;
 import org.tallystick.client.market.PublicFeedConfig;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.codecs.keys.SigningKey;
@@ -45,6 +46,7 @@ public final class EmbeddedExchange implements ExchangeEndpoint, AutoCloseable {
     /** Room for the answers to all that a session may have sent without an answer, twice over. */
     private static final String EGRESS_CHANNEL = "aeron:ipc?term-length=8m|alias=egress";
 
+    private final Takeovers takeovers = new Takeovers();
     private final EmbeddedConfig config;
     private final Path folder;
     private final ExchangeNode node;
@@ -136,7 +138,7 @@ public final class EmbeddedExchange implements ExchangeEndpoint, AutoCloseable {
      */
     @Override
     public EventStreamReader events(EventHandler handler) {
-        return new EventStreamReader(eventStreamConfig(), handler);
+        return new EventStreamReader(eventStreamConfig(), handler).takeovers(takeovers);
     }
 
     /**
@@ -330,5 +332,10 @@ public final class EmbeddedExchange implements ExchangeEndpoint, AutoCloseable {
         public void reset() {
             backoff.reset();
         }
+    }
+
+    @Override
+    public Takeovers takeovers() {
+        return takeovers;
     }
 }

@@ -19,6 +19,7 @@ import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.ExchangeFullException;
 import org.tallystick.client.access.GatewayEndpoint;
+import org.tallystick.client.access.Takeovers;
 import org.tallystick.client.transport.FeedAddress;
 import org.tallystick.client.transport.OwnAddress;
 import org.tallystick.node.ClientDriver;
@@ -47,6 +48,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     private final Duration timeout;
     private final Threading threading;
     private final int shard;
+    private final Takeovers takeovers = new Takeovers();
     private final ClientDriver driver;
     private final String aeronFolder;
     private final String responses;
@@ -185,6 +187,11 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     @Override
     public int shard() {
         return shard;
+    }
+
+    @Override
+    public Takeovers takeovers() {
+        return takeovers;
     }
 
     @Override

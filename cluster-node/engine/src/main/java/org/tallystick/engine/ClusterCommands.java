@@ -35,6 +35,7 @@ final class ClusterCommands {
         connections = parts.connections();
         venue = capacities.venue();
         site = new SiteChanges(parts, venue);
+        parts.replies().state(site::stated);
     }
 
     RejectReason dispatch(

@@ -3,6 +3,7 @@ package org.tallystick.engine;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.entry.OpenRequestDecoder;
 import org.tallystick.codecs.entry.RetirementDecoder;
+import org.tallystick.codecs.internal.StatedSite;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.SiteState;
 
@@ -67,6 +68,10 @@ record SiteChanges(EngineParts parts, TradingVenue venue) {
     private void change(SiteState state, long takeoverId, long restoredSeq) {
         venue.exchange().blocks().site(state);
         parts.events().siteStateChanged(state, takeoverId, restoredSeq);
+    }
+
+    StatedSite stated() {
+        return new StatedSite(venue.genesis().clusterId(), takeoverId(), state() == SiteState.RETIRED);
     }
 
     private SiteState state() {

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.OptionalLong;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
@@ -146,6 +147,12 @@ public final class Handshake {
                     .put(nonce)
                     .put(name.getBytes(StandardCharsets.ISO_8859_1))
                     .array();
+        }
+
+        /** {@return whether its nonce shows the site's takeover} A leader has none before the genesis, and most rejections state none. */
+        @InternalApi
+        public boolean namesSite() {
+            return clusterId != 0 || isArchive && refusal == RejectReason.NONE;
         }
 
         /**

@@ -147,6 +147,7 @@ final class MarketService implements AutoCloseable {
     }
 
     private HistoryStore.Origin follow(HistoryLoss before) {
+        config.exchange().takeovers().keepIn(config.folder(), config.log());
         record = new WholeRecord(
                 new NodeEvents(config.exchange()),
                 config.backup() == null ? null : RecordedStream.ofBackup(config.backup()),
@@ -275,6 +276,9 @@ final class MarketService implements AutoCloseable {
 
     /** {@return why it cannot answer requests now, or null} Like every read, it takes a round trip through the log. */
     CompletableFuture<String> obstacle() {
+        if (link != null && link.siteObstacle() != null) {
+            return CompletableFuture.completedFuture(link.siteObstacle());
+        }
         return link == null
                 ? CompletableFuture.completedFuture(null)
                 : link.catchUp()

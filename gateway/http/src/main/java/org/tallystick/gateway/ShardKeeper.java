@@ -69,6 +69,7 @@ final class ShardKeeper implements AutoCloseable {
         this.shard = shard;
         folder = Files.createDirectories(folderOf(shard, config));
         log = notice -> config.log().accept(shard + ": " + notice);
+        shard.exchange().takeovers().keepIn(config.folder(), log);
         slot = new ShardSlot(shard.number(), folder, config.timeout(), ServedHistory.lossIn(folder));
     }
 
@@ -129,7 +130,11 @@ final class ShardKeeper implements AutoCloseable {
                 if (isStopped) {
                     throw new IllegalStateException("the gateway stops");
                 }
-                if (System.nanoTime() - beganNs > FIRST_ANSWER_NS) {
+                if (connection.outdatedSite() != null) {
+                    slot.leave(connection.siteObstacle());
+                    logOnce(connection.siteObstacle());
+                    firstTry.complete(null);
+                } else if (System.nanoTime() - beganNs > FIRST_ANSWER_NS) {
                     slot.leave(ShardSlot.SILENT);
                     logOnce("no leader answers; the gateway serves the other shards, and waits for this one");
                     firstTry.complete(null);

@@ -20,9 +20,12 @@ import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.SiteStateChangedDecoder;
 import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.types.SiteState;
 
 /**
  * Makes rows of events while another thread writes the batch before, so that memory is bounded. Batches hold whole
@@ -49,6 +52,7 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
     private long untilNs = Long.MAX_VALUE;
     private long resetBeforeUntil;
     private boolean isOver;
+    private long takeoverId;
     private ExportCheckpoint firstNeeded;
     private boolean savesBooks;
     private long savedBooksSeq;
@@ -199,6 +203,11 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
     public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
         if (!isOver) {
             rows.onEvent(seq, topic, templateId, buffer, offset, length);
+            if (templateId == SiteStateChangedDecoder.TEMPLATE_ID) {
+                SiteStateChangedDecoder site =
+                        new SiteStateChangedDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+                takeoverId = site.siteState() == SiteState.RETIRED ? takeoverId : site.takeoverId();
+            }
         }
     }
 
@@ -207,6 +216,11 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
         if (!isOver) {
             rows.onCommit(frame);
         }
+    }
+
+    /** Of the last takeover among the events that it has taken; 0 for none. */
+    public long takeoverId() {
+        return takeoverId;
     }
 
     /** The end of a frame was reached. */

@@ -114,11 +114,21 @@ final class PostgresStore extends RowStore {
         connect();
         lock();
         for (int shard : hasShards ? shards() : List.<Integer>of()) {
-            run("ALTER SCHEMA " + schemaOf(shard) + " RENAME TO " + quoted(old + "_shard_" + shard));
+            renameSchema(schemaOf(shard), quoted(old + "_shard_" + shard));
         }
-        run("ALTER SCHEMA " + schema() + " RENAME TO " + quoted(old));
+        renameSchema(schema(), quoted(old));
         connection.commit();
         return "the schema " + old;
+    }
+
+    /** The takeovers stay at the address, because the export of an old site may be waiting for the lock. */
+    private void renameSchema(String from, String to) throws SQLException {
+        run("ALTER SCHEMA " + from + " RENAME TO " + to);
+        String table = "." + StoredTakeovers.TABLE;
+        if (number("SELECT count(to_regclass(?))", to + table) == 1) {
+            run("CREATE SCHEMA " + from);
+            run("CREATE TABLE " + from + table + " AS TABLE " + to + table);
+        }
     }
 
     private void define(List<String> views) throws SQLException {

@@ -34,6 +34,11 @@ public interface ExchangeEndpoint {
         return ANY_SHARD;
     }
 
+    /** {@return the takeovers that its connections, readers and traders have seen} By default, they share none. */
+    default Takeovers takeovers() {
+        return new Takeovers();
+    }
+
     /** {@return what one thread calls while it waits; it drives an exchange that has no thread} */
     IdleStrategy idleStrategy();
 
@@ -45,7 +50,8 @@ public interface ExchangeEndpoint {
      * @return the connection
      */
     default ExchangeConnection connect(String principal, ConnectionListener listener) {
-        return ExchangeConnection.connect(connectionConfig(principal), listener).recoverFrom(this::eventStreamConfig);
+        return ExchangeConnection.connect(connectionConfig(principal), listener, takeovers())
+                .recoverFrom(this::eventStreamConfig);
     }
 
     /**
@@ -55,7 +61,8 @@ public interface ExchangeEndpoint {
      * @param listener  hears what concerns no session
      */
     default ExchangeConnection open(String principal, ConnectionListener listener) {
-        return ExchangeConnection.open(connectionConfig(principal), listener).recoverFrom(this::eventStreamConfig);
+        return ExchangeConnection.open(connectionConfig(principal), listener, takeovers())
+                .recoverFrom(this::eventStreamConfig);
     }
 
     /**
@@ -64,7 +71,7 @@ public interface ExchangeEndpoint {
      * @param handler takes the events
      */
     default EventStreamReader events(EventHandler handler) {
-        return new EventStreamReader(eventStreamConfig(), handler);
+        return new EventStreamReader(eventStreamConfig(), handler).takeovers(takeovers());
     }
 
     /**
@@ -104,6 +111,11 @@ public interface ExchangeEndpoint {
             @Override
             public int shard() {
                 return exchange.shard();
+            }
+
+            @Override
+            public Takeovers takeovers() {
+                return exchange.takeovers();
             }
 
             @Override

@@ -13,7 +13,7 @@ import org.tallystick.client.transport.TlsClient;
 
 /**
  * An exchange behind binary gateways, reached over TLS. It needs no media driver, and holds nothing that has to be closed.
- * Connections and feeds try the gateways in the given order, and move to the next when one fails. It is immutable.
+ * Connections and feeds try the gateways in the given order, and move to the next when one fails. Its settings are immutable.
  *
  * <pre>{@code
  * ExchangeEndpoint exchange = GatewayEndpoint.at("tls://a:9880,b:9880").trust(caFile).withKey(ClientKey.read(keyFile));
@@ -25,9 +25,12 @@ public final class GatewayEndpoint implements ExchangeEndpoint {
     private final GatewayAddress address;
     private final ClientKey key;
     private final Duration timeout;
+    private final Takeovers takeovers;
     private final Supplier<IdleStrategy> idle;
 
-    private GatewayEndpoint(GatewayAddress address, ClientKey key, Duration timeout, Supplier<IdleStrategy> idle) {
+    private GatewayEndpoint(
+            GatewayAddress address, ClientKey key, Duration timeout, Supplier<IdleStrategy> idle, Takeovers takeovers) {
+        this.takeovers = takeovers;
         this.address = address;
         this.key = key;
         this.timeout = timeout;
@@ -41,7 +44,8 @@ public final class GatewayEndpoint implements ExchangeEndpoint {
      * @throws IllegalArgumentException for any other text
      */
     public static GatewayEndpoint at(String gateways) {
-        return new GatewayEndpoint(GatewayAddress.parse(gateways), null, Duration.ofSeconds(10), SocketIdle::new);
+        return new GatewayEndpoint(
+                GatewayAddress.parse(gateways), null, Duration.ofSeconds(10), SocketIdle::new, new Takeovers());
     }
 
     /**
@@ -78,7 +82,7 @@ public final class GatewayEndpoint implements ExchangeEndpoint {
     }
 
     private GatewayEndpoint with(Path trust, long clusterId, int shard) {
-        return new GatewayEndpoint(address.with(trust, clusterId, shard), key, timeout, idle);
+        return new GatewayEndpoint(address.with(trust, clusterId, shard), key, timeout, idle, takeovers);
     }
 
     /**
@@ -87,7 +91,7 @@ public final class GatewayEndpoint implements ExchangeEndpoint {
      * @param limit 10 s by default
      */
     public GatewayEndpoint timeout(Duration limit) {
-        return new GatewayEndpoint(address, key, limit, idle);
+        return new GatewayEndpoint(address, key, limit, idle, takeovers);
     }
 
     /**
@@ -96,12 +100,12 @@ public final class GatewayEndpoint implements ExchangeEndpoint {
      * @param strategies gives one for each thread; the default sleeps until a socket has bytes, for 4 ms at most
      */
     public GatewayEndpoint idle(Supplier<IdleStrategy> strategies) {
-        return new GatewayEndpoint(address, key, timeout, strategies);
+        return new GatewayEndpoint(address, key, timeout, strategies, takeovers);
     }
 
     @Override
     public GatewayEndpoint withKey(ClientKey newKey) {
-        return new GatewayEndpoint(address, newKey, timeout, idle);
+        return new GatewayEndpoint(address, newKey, timeout, idle, takeovers);
     }
 
     @Override
@@ -122,6 +126,11 @@ public final class GatewayEndpoint implements ExchangeEndpoint {
     @Override
     public int shard() {
         return address.shard();
+    }
+
+    @Override
+    public Takeovers takeovers() {
+        return takeovers;
     }
 
     @Override

@@ -52,5 +52,10 @@ public record Shard(int number, ExchangeEndpoint exchange) {
         public IdleStrategy idleStrategy() {
             return any.idleStrategy();
         }
+
+        @Override
+        public Takeovers takeovers() {
+            return any.takeovers();
+        }
     }
 }

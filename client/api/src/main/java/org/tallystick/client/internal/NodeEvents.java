@@ -8,14 +8,17 @@ import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventStreamListener;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.access.Takeovers;
 
 /**
  * The events that running nodes hold.
  *
  * @param configs  gives each cursor its configuration, because an idle strategy serves one thread
  * @param listener is notified of the node that is read
+ * @param seen     the takeovers that a node must have
  */
-public record NodeEvents(Supplier<EventStreamConfig> configs, EventStreamListener listener) implements EventRecord {
+public record NodeEvents(Supplier<EventStreamConfig> configs, EventStreamListener listener, Takeovers seen)
+        implements EventRecord {
     private static final Duration MOMENT = Duration.ofMillis(5);
 
     /**
@@ -24,12 +27,12 @@ public record NodeEvents(Supplier<EventStreamConfig> configs, EventStreamListene
      * @param exchange with a key that has the role {@code view}
      */
     public NodeEvents(ExchangeEndpoint exchange) {
-        this(exchange::eventStreamConfig, new EventStreamListener() {});
+        this(exchange::eventStreamConfig, new EventStreamListener() {}, exchange.takeovers());
     }
 
     @Override
     public Cursor read(Checkpoint from, EventHandler handler) {
-        return new NodeCursor(new EventStreamReader(configs.get().checkpoint(from), handler, listener));
+        return new NodeCursor(new EventStreamReader(configs.get().checkpoint(from), handler, listener).takeovers(seen));
     }
 
     private record NodeCursor(EventStreamReader reader) implements Cursor {

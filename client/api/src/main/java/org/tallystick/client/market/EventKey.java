@@ -12,14 +12,16 @@ import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.ParticipantDefinedDecoder;
 import org.tallystick.codecs.events.SessionCreatedDecoder;
 import org.tallystick.codecs.events.SessionRemovedDecoder;
+import org.tallystick.codecs.events.SiteStateChangedDecoder;
 import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.SiteState;
 
 /** What a past event is about. It is replaced by the next one with its key. */
 record EventKey(int templateId, long id) {
     /** Sets an account's id apart from a participant's. */
     static final long OF_ACCOUNT = 1L << Integer.SIZE;
 
-    /** The key of a definition, a freeze, a restore or a session's removal; null for any other event. */
+    /** The key of a definition, a freeze, a restore, a site's state or a session's removal; null for any other event. */
     static EventKey of(int templateId, DirectBuffer buffer, int offset) {
         return switch (templateId) {
             case InstrumentDefinedDecoder.TEMPLATE_ID, ClearingSetDecoder.TEMPLATE_ID ->
@@ -36,6 +38,10 @@ record EventKey(int templateId, long id) {
                         : by("participantId", templateId, buffer, offset);
             }
             case GenesisAppliedDecoder.TEMPLATE_ID, ExchangeRestoredDecoder.TEMPLATE_ID -> new EventKey(templateId, 0);
+            // A retirement names the other site's takeover, and must not replace this site's own.
+            case SiteStateChangedDecoder.TEMPLATE_ID ->
+                new EventKey(
+                        templateId, idOf("siteState", templateId, buffer, offset) == SiteState.RETIRED.value() ? 1 : 0);
             default -> null;
         };
     }

@@ -10,6 +10,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventStreamException;
+import org.tallystick.client.access.Takeovers;
+import org.tallystick.client.transport.SiteCheck;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.events.AccountClosedDecoder;
 import org.tallystick.codecs.events.AuctionIndicativeChangedDecoder;
@@ -25,12 +27,14 @@ import org.tallystick.codecs.events.PhaseChangedDecoder;
 import org.tallystick.codecs.events.PositionChangedDecoder;
 import org.tallystick.codecs.events.ProtectionSetDecoder;
 import org.tallystick.codecs.events.ReferencePriceSetDecoder;
+import org.tallystick.codecs.events.SiteStateChangedDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.OrderView;
 import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.codecs.types.TradingPhase;
 
 /** What a feed knows, and how a transaction changes it. Events wait for their commit, so nobody sees half of one. */
@@ -89,6 +93,9 @@ final class FeedState implements EventHandler {
     /** Its listeners need nothing before this event. */
     long startSeq = 1;
 
+    SiteCheck site = new SiteCheck(new Takeovers());
+    SiteState siteState = SiteState.OPEN;
+    long takeoverId;
     long generation;
     long seq;
     long runningHash;
@@ -360,11 +367,24 @@ final class FeedState implements EventHandler {
                 subscribers.onNextPhase(market.book(
                         nextPhase.wrapAndApplyHeader(buffer, offset, header).instrumentId()));
             case ExchangeRestoredDecoder.TEMPLATE_ID -> onRestored(buffer, offset);
+            case SiteStateChangedDecoder.TEMPLATE_ID ->
+                onSite(new SiteStateChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case TradeBustedDecoder.TEMPLATE_ID -> applyBust(buffer, offset);
             case PositionChangedDecoder.TEMPLATE_ID -> applyHandover(change.wrapAndApplyHeader(buffer, offset, header));
             default -> dropCopy.onEvent(seq, templateId, buffer, offset);
         }
         return templateId;
+    }
+
+    private void onSite(SiteStateChangedDecoder event) {
+        // The record of a retired site can be taken over in its turn, and its snapshots keep the retirement.
+        if (event.siteState() == SiteState.RETIRED) {
+            siteState = event.takeoverId() > takeoverId ? SiteState.RETIRED : siteState;
+        } else {
+            siteState = event.siteState();
+            takeoverId = event.takeoverId();
+            site.seen().add(names.clusterId(), takeoverId);
+        }
     }
 
     private void onRestored(DirectBuffer buffer, int offset) {

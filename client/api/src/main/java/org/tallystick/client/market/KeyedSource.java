@@ -11,6 +11,7 @@ import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.FrameReader;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.access.OutdatedSiteException;
 import org.tallystick.client.transport.FeedQuestion;
 import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.feed.ReaderRequestKind;
@@ -51,8 +52,8 @@ final class KeyedSource implements FeedSource {
 
     private void read(Checkpoint place) {
         CloseHelper.close(reader);
-        reader =
-                new EventStreamReader(config.checkpoint(place).fromSeq(1).topics(FrameReader.ALL_TOPICS), state, nodes);
+        reader = new EventStreamReader(config.checkpoint(place).fromSeq(1).topics(FrameReader.ALL_TOPICS), state, nodes)
+                .takeovers(state.site.seen());
     }
 
     @Override
@@ -83,7 +84,9 @@ final class KeyedSource implements FeedSource {
     private void ask(long greatestSeq) {
         if (!config.feeds().isEmpty()) {
             question = new FeedQuestion(
-                    config, ReaderLink.request(ReaderRequestKind.MARKET_STATE).greatestSeq(greatestSeq));
+                    config,
+                    ReaderLink.request(ReaderRequestKind.MARKET_STATE).greatestSeq(greatestSeq),
+                    state.site.seen());
         }
     }
 
@@ -132,6 +135,10 @@ final class KeyedSource implements FeedSource {
         return unanswered == null
                 ? null
                 : purged.getMessage() + ", and no feed process provides a snapshot (" + unanswered + ")";
+    }
+
+    OutdatedSiteException outdatedSite() {
+        return own == null && reader != null ? reader.outdatedSite() : state.site.refusal();
     }
 
     private int readEvents(long seq, long greatestSeq) {

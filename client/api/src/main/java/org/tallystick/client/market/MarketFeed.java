@@ -18,12 +18,16 @@ import org.tallystick.client.EventStreamException;
 import org.tallystick.client.EventStreamListener;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.access.OutdatedSiteException;
+import org.tallystick.client.access.Takeovers;
 import org.tallystick.client.clearing.LedgerReplica;
 import org.tallystick.client.internal.EventRecord;
 import org.tallystick.client.transport.GatewayAddress;
+import org.tallystick.client.transport.SiteCheck;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.types.SiteState;
 
 /**
  * Books, trades, phases, auctions, drop copies and positions.
@@ -338,6 +342,9 @@ public final class MarketFeed implements AutoCloseable {
 
     /** {@return why it waits for a feed process, for the message of a caller that gives up; null where it does not} */
     public String obstacle() {
+        if (outdatedSite() != null) {
+            return outdatedSite().getMessage();
+        }
         return source == null ? null : source.obstacle();
     }
 
@@ -440,5 +447,30 @@ public final class MarketFeed implements AutoCloseable {
     /** {@return the generation of the last restore from a backup that it has read, or 0} */
     public long generation() {
         return state.generation;
+    }
+
+    /**
+     * Shares what the client has seen of takeovers, so that the feed refuses an old site. Call it before {@code connect}.
+     *
+     * @param seen as from {@code ExchangeEndpoint.takeovers()}
+     * @return this
+     */
+    public MarketFeed takeovers(Takeovers seen) {
+        seen.add(state.names.clusterId(), state.takeoverId);
+        state.site = new SiteCheck(seen);
+        return this;
+    }
+
+    /** {@return why it has refused the last site that answered, or null} It keeps trying all its addresses. */
+    public OutdatedSiteException outdatedSite() {
+        if (source == null || source.isCaughtUp()) {
+            return null;
+        }
+        return source instanceof KeyedSource keyed ? keyed.outdatedSite() : state.site.refusal();
+    }
+
+    /** {@return whether the site trades, is closed after a takeover, or is retired} */
+    public SiteState siteState() {
+        return state.siteState;
     }
 }

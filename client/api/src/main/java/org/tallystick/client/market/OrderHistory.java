@@ -4,6 +4,7 @@ import java.io.IOException;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.EventStreamConfig;
+import org.tallystick.client.access.Takeovers;
 import org.tallystick.client.transport.FeedQuestion;
 import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.feed.OwnRecordDecoder;
@@ -21,6 +22,7 @@ import org.tallystick.codecs.feed.ReaderRequestKind;
 public final class OrderHistory {
     private final ReaderRequestEncoder request = ReaderLink.request(ReaderRequestKind.ORDER);
     private int participantId;
+    private Takeovers takeovers = new Takeovers();
 
     private OrderHistory() {}
 
@@ -89,6 +91,16 @@ public final class OrderHistory {
     }
 
     /**
+     * {@return this, refusing the feed processes of an old site}
+     *
+     * @param seen as from {@code ExchangeEndpoint.takeovers()}
+     */
+    public OrderHistory takeovers(Takeovers seen) {
+        takeovers = seen;
+        return this;
+    }
+
+    /**
      * Waits for the reports, and delivers them oldest first. Of an order with more than 100,000 it delivers the newest.
      *
      * @param config   names the feed processes, and has the key
@@ -97,7 +109,7 @@ public final class OrderHistory {
      * @throws org.tallystick.client.access.AccessRefusedException if the key is rejected
      */
     public void read(EventStreamConfig config, DropCopyListener listener) throws IOException {
-        try (FeedQuestion question = new FeedQuestion(config, request)) {
+        try (FeedQuestion question = new FeedQuestion(config, request, takeovers)) {
             if (question.await() == null) {
                 if (question.refusal() != null) {
                     throw question.refusal();

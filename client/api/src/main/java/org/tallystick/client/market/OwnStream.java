@@ -47,7 +47,7 @@ final class OwnStream implements FeedSource {
     private RuntimeException failure;
 
     OwnStream(FeedState state, EventStreamConfig config, EventStreamListener nodes) {
-        routes = new FeedRoutes(config);
+        routes = new FeedRoutes(config, state.site);
         if (state.viewer == FeedState.PUBLIC || routes.count() == 0) {
             throw new IllegalStateException(
                     state.viewer == FeedState.PUBLIC
@@ -76,6 +76,9 @@ final class OwnStream implements FeedSource {
         }
         try {
             link = link == null ? routes.open(request()) : link;
+            if (hasState && state.site.isOvertaken()) {
+                throw state.site.failure();
+            }
             int frames = 0;
             ReaderFrame kind;
             while (frames < FRAMES_A_POLL && state.seq < seq && (kind = link.poll()) != null) {
@@ -112,6 +115,9 @@ final class OwnStream implements FeedSource {
             case STATE -> {
                 byte[] saved = link.copy();
                 routes.onState(() -> updates.clusterIdOf(saved));
+                if (!updates.admitsSite(saved)) {
+                    throw state.site.failure();
+                }
                 if (!updates.load(saved)) {
                     throw new IOException(LAGS);
                 }

@@ -67,6 +67,9 @@ final class PacketSequence {
         private final Parts snapshot = new Parts();
         private long snapshotSeq;
 
+        /** Whether its last snapshot was of a site that the client may use; null before the first. */
+        Boolean isAdmitted;
+
         /** Whether further snapshots come unasked. */
         private final boolean isRepeated;
 
@@ -80,11 +83,18 @@ final class PacketSequence {
         }
 
         void onPacket(DirectBuffer buffer, int offset, int length) {
-            if (isInStep || !read(buffer, offset, length) || packet.part() > 0 && packet.packetSeq() != snapshotSeq) {
+            if (isInStep && !knowsTakeover()
+                    || !read(buffer, offset, length)
+                    || packet.part() > 0 && packet.packetSeq() != snapshotSeq) {
                 return;
             }
             snapshotSeq = packet.packetSeq();
-            if (snapshot.add(packet, offset + length)
+            if (!snapshot.add(packet, offset + length)) {
+                return;
+            }
+            isAdmitted = updates.admitsSite(clusterId, snapshot.items, snapshot.end);
+            if (isAdmitted
+                    && !isInStep
                     && updates.continues(snapshotSeq, snapshot.items, snapshot.end)
                     && !isOutdated()) {
                 isInStep = updates.applySnapshot(snapshotSeq, packet.engineTime(), snapshot.items, snapshot.end);
@@ -103,6 +113,11 @@ final class PacketSequence {
         this.state = state;
         this.clock = clock;
         updates = new ViewUpdates(state);
+    }
+
+    /** Whether a publisher may be of an old site. */
+    boolean knowsTakeover() {
+        return state.takeoverId > 0 || state.site.seen().changes() > 0;
     }
 
     Snapshots snapshots() {
@@ -186,9 +201,17 @@ final class PacketSequence {
     /** Forgets what a single publisher has announced, whose next snapshot is followed by all later updates. */
     Snapshots startOver() {
         isInStep = false;
+        forgetAnnounced();
+        return new Snapshots(false);
+    }
+
+    void forgetAnnounced() {
         waiting.clear();
         newestSeq = 0;
-        return new Snapshots(false);
+    }
+
+    boolean isOfOldSite() {
+        return state.takeoverId < state.site.seen().id(clusterId);
     }
 
     void fallOutOfStep() {

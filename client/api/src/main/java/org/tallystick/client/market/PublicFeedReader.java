@@ -2,6 +2,7 @@ package org.tallystick.client.market;
 
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.FragmentHandler;
+import io.aeron.logbuffer.Header;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -17,8 +18,9 @@ final class PublicFeedReader implements FeedSource {
     private final PublicFeedConfig config;
     private final PacketSequence packets;
     private final DriverClient client;
-    private final List<PublisherLine> lines = new ArrayList<>();
+    private final List<Publisher> lines = new ArrayList<>();
     private long untilSeq;
+    private int takeovers;
 
     PublicFeedReader(FeedState state, PublicFeedConfig config) {
         JvmFlags.checkClient();
@@ -40,32 +42,63 @@ final class PublicFeedReader implements FeedSource {
             if (!client.connect(nowNs)) {
                 return 0;
             }
-            config.channels()
-                    .forEach(channel -> lines.add(new PublisherLine(
-                            client.aeron(),
-                            channel,
-                            (buffer, offset, length, frame) -> onUpdate(buffer, offset, length),
-                            this::newCollector)));
+            config.channels().forEach(channel -> lines.add(new Publisher(channel)));
+        }
+        if (takeovers != state.site.seen().changes()) {
+            // What has come so far may be of the old site.
+            takeovers = state.site.seen().changes();
+            packets.forgetAnnounced();
+            lines.forEach(Publisher::doubt);
+            if (packets.isOfOldSite()) {
+                packets.fallOutOfStep();
+            }
         }
         int work = packets.takeWaiting(untilSeq);
-        for (PublisherLine line : lines) {
-            work += state.seq < untilSeq ? line.pollUpdates() : 0;
-            work += line.pollSnapshots(!packets.isInStep());
+        for (Publisher each : lines) {
+            work += state.seq < untilSeq ? each.line.pollUpdates() : 0;
+            work += each.line.pollSnapshots(!packets.isInStep() || packets.knowsTakeover() && each.isUnjudged());
         }
         packets.watch(nowNs, work == 0 && state.seq < untilSeq);
         return work;
     }
 
-    private FragmentHandler newCollector() {
-        PacketSequence.Snapshots snapshots = packets.snapshots();
-        return (buffer, offset, length, frame) -> snapshots.onPacket(buffer, offset, length);
-    }
+    /** Two sites give the same numbers to different packets. So after a takeover, updates count only once a snapshot has shown their site. */
+    private final class Publisher {
+        private final PublisherLine line;
+        private PacketSequence.Snapshots snapshots = packets.snapshots();
+        private int sessionId;
 
-    private ControlledFragmentHandler.Action onUpdate(DirectBuffer buffer, int offset, int length) {
-        packets.onUpdate(buffer, offset, length);
-        return state.seq < untilSeq
-                ? ControlledFragmentHandler.Action.CONTINUE
-                : ControlledFragmentHandler.Action.BREAK;
+        Publisher(String channel) {
+            line = new PublisherLine(client.aeron(), channel, this::onUpdate, this::newCollector);
+        }
+
+        boolean isUnjudged() {
+            return snapshots.isAdmitted == null;
+        }
+
+        void doubt() {
+            snapshots.isAdmitted = null;
+        }
+
+        private FragmentHandler newCollector() {
+            Boolean isAdmitted = snapshots.isAdmitted;
+            snapshots = packets.snapshots();
+            snapshots.isAdmitted = isAdmitted;
+            return (buffer, offset, length, frame) -> snapshots.onPacket(buffer, offset, length);
+        }
+
+        private ControlledFragmentHandler.Action onUpdate(DirectBuffer buffer, int offset, int length, Header frame) {
+            if (frame.sessionId() != sessionId) {
+                sessionId = frame.sessionId();
+                doubt();
+            }
+            if (!packets.knowsTakeover() || Boolean.TRUE.equals(snapshots.isAdmitted)) {
+                packets.onUpdate(buffer, offset, length);
+            }
+            return state.seq < untilSeq
+                    ? ControlledFragmentHandler.Action.CONTINUE
+                    : ControlledFragmentHandler.Action.BREAK;
+        }
     }
 
     @Override

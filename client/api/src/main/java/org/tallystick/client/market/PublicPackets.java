@@ -33,6 +33,7 @@ import org.tallystick.codecs.events.ProtectionSetDecoder;
 import org.tallystick.codecs.events.ReferencePriceSetDecoder;
 import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.events.SettlementTermsSetDecoder;
+import org.tallystick.codecs.events.SiteStateChangedDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.feed.BookChecksumEncoder;
@@ -101,6 +102,7 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
                     SettlementTermsSetDecoder.TEMPLATE_ID,
                     FundingForecastDecoder.TEMPLATE_ID,
                     ExchangeRestoredDecoder.TEMPLATE_ID,
+                    SiteStateChangedDecoder.TEMPLATE_ID,
                     IndexSetDecoder.TEMPLATE_ID -> true;
             default -> false;
         };

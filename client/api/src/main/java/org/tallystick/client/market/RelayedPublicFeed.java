@@ -62,6 +62,9 @@ final class RelayedPublicFeed implements FeedSource {
     }
 
     private int read(long untilSeq, long nowNs) throws IOException {
+        if (packets.isInStep() && state.site.isOvertaken()) {
+            throw state.site.failure();
+        }
         int work = 0;
         GatewayConnection.Event event = connection.poll(nowNs);
         while (event != null) {
@@ -101,6 +104,9 @@ final class RelayedPublicFeed implements FeedSource {
         snapshot.onPacket(message, 0, message.capacity());
         if (packet.last() != 0) {
             snapshot = null;
+            if (state.site.refusal() != null) {
+                throw state.site.failure();
+            }
             checkInStep("its snapshot is behind this reader, or damaged");
             gateways.onServed(nowNs);
         }

@@ -17,6 +17,7 @@ import org.tallystick.codecs.events.FrameHeaderEncoder;
 import org.tallystick.codecs.events.GenesisAppliedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.ParticipantDefinedDecoder;
+import org.tallystick.codecs.events.SiteStateChangedDecoder;
 import org.tallystick.codecs.feed.BookChecksumDecoder;
 import org.tallystick.codecs.feed.BookStateDecoder;
 import org.tallystick.codecs.feed.DayRankDecoder;
@@ -29,9 +30,11 @@ import org.tallystick.codecs.feed.OwnTransactionDecoder;
 import org.tallystick.codecs.feed.PublicBustDecoder;
 import org.tallystick.codecs.feed.PublicTradeDecoder;
 import org.tallystick.codecs.feed.RecentTradeDecoder;
+import org.tallystick.codecs.internal.StatedSite;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.AggressorSide;
+import org.tallystick.codecs.types.SiteState;
 
 /**
  * Applies what a feed process sends to a replica that has only a view of the market: the public one, or a
@@ -217,6 +220,29 @@ final class ViewUpdates {
                     + "), and may have lost what this feed has read");
         }
         return state.seq == 0 || generation == state.generation && seq >= state.seq;
+    }
+
+    /** Whether the state of a participant's view is of a site that the client may use. */
+    boolean admitsSite(byte[] saved) {
+        return admitsSite(clusterIdOf(saved), SavedFeed.ViewHead.of(saved).definitions());
+    }
+
+    /** The same for a public snapshot. */
+    boolean admitsSite(long clusterId, DirectBuffer items, int end) {
+        // The public feed has no genesis, so its events alone do not name their cluster.
+        state.site.seen().add(clusterId, state.takeoverId);
+        return admitsSite(clusterId, eventsIn(items, end));
+    }
+
+    private boolean admitsSite(long clusterId, List<DirectBuffer> definitions) {
+        SiteStateChangedDecoder site = new SiteStateChangedDecoder();
+        long takeoverId = 0;
+        for (DirectBuffer event : definitions) {
+            if (find(site, List.of(event)) && site.siteState() != SiteState.RETIRED) {
+                takeoverId = site.takeoverId();
+            }
+        }
+        return state.site.admits(new StatedSite(clusterId, takeoverId, false));
     }
 
     private long generationOf(List<DirectBuffer> definitions) {

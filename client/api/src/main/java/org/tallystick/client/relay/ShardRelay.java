@@ -143,8 +143,7 @@ public final class ShardRelay implements AutoCloseable {
         ShardView sender = from.lastView();
         ShardTransferReportDecoder oldest = sender.oldestTo(to);
         TransferRoute route = routes.get(List.of(from.number(), to));
-        boolean isReached =
-                route != null && from.view() != null && sessions.get(to).view() != null;
+        boolean isReached = route != null && from.canRelay() && sessions.get(to).canRelay();
         String problem = route == null && oldest != null ? "The shard file has no shard " + to + "." : null;
         return new Route(
                 from.number(),
@@ -161,7 +160,7 @@ public final class ShardRelay implements AutoCloseable {
     public SortedMap<Integer, String> away() {
         SortedMap<Integer, String> away = new TreeMap<>();
         sessions.all().stream()
-                .filter(each -> each.view() == null)
+                .filter(each -> !each.canRelay())
                 .forEach(each -> away.put(each.number(), each.obstacle()));
         return away;
     }

@@ -78,11 +78,19 @@ final class ShardSession implements AutoCloseable {
         return view.timeNs() + clock.nanoTime() - viewNs;
     }
 
-    /** Why there is no view, as a sentence; null where there is one. */
+    /** Why there is no view, or that the site is retired, as a sentence; otherwise null. */
     String obstacle() {
+        if (connection != null && connection.siteObstacle() != null) {
+            return "Shard " + number() + ": " + connection.siteObstacle() + ".";
+        }
         return view() == null
                 ? "Shard " + number() + (failure == null ? " does not answer." : ": " + failure + ".")
                 : null;
+    }
+
+    /** Whether transfers can move here. A retired site still lists them. */
+    boolean canRelay() {
+        return view() != null && connection.siteObstacle() == null;
     }
 
     /** Whether waiting will not help: the shard responds, but rejects this key or this number. */
@@ -107,6 +115,7 @@ final class ShardSession implements AutoCloseable {
                     || requests != null && requests.session().isEnded()) {
                 Object why = requests == null ? null : requests.session().endReason();
                 end("the session has ended" + (why == null ? "" : " (" + why + ")"), why);
+
             } else if (requests != null) {
                 work += requests.work();
             } else if (connection.isConnected()) {

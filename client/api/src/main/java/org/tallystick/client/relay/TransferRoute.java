@@ -58,7 +58,7 @@ final class TransferRoute {
     void work() {
         ShardView sender = from.view();
         ShardView receiver = to.view();
-        if (!step.isDone() || sender == null || receiver == null || clock.nanoTime() - nextStepNs < 0) {
+        if (!step.isDone() || !from.canRelay() || !to.canRelay() || clock.nanoTime() - nextStepNs < 0) {
             return;
         }
         ShardTransferReportDecoder oldest = sender.oldestTo(to.number());

@@ -77,7 +77,11 @@ final class PollLoop {
                 throw trader.venues[0].failure();
             }
             boolean isInterrupted = Thread.currentThread().isInterrupted();
-            if (isInterrupted || System.nanoTime() - startNs > timeout.toNanos()) {
+            boolean isLate = System.nanoTime() - startNs > timeout.toNanos();
+            if (trader.isConnecting && trader.venues.length == 1) {
+                trader.venues[0].checkSite(isLate);
+            }
+            if (isInterrupted || isLate) {
                 throw new TradingException((isInterrupted
                                 ? "interrupted: "
                                 : "waited " + timeout.toMillis() + " ms and timed out: ")

@@ -3,6 +3,7 @@ package org.tallystick.client.trading;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.protection.Refusal;
+import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TerminationReason;
 
@@ -22,9 +23,16 @@ public final class TradingException extends RuntimeException {
     }
 
     TradingException(String message, RejectReason reason, Refusal refusal) {
-        super(reason == null || message.contains(reason.name()) ? message : message + " (" + reason + ")");
+        super((reason == null || message.contains(reason.name()) ? message : message + " (" + reason + ")")
+                + meaningOf(reason));
         this.reason = reason;
         this.refusal = refusal;
+    }
+
+    private static String meaningOf(RejectReason reason) {
+        return reason == RejectReason.SITE_CLOSED || reason == RejectReason.SITE_RETIRED
+                ? ". " + WireSchema.orderEntry().meaningOf("RejectReason", reason.name())
+                : "";
     }
 
     /** For what a builder returned, where that names no dialog. */

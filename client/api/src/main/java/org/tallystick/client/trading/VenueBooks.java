@@ -69,7 +69,7 @@ final class VenueBooks {
     static MarketFeed connect(MarketFeed feed, ExchangeEndpoint endpoint) {
         return endpoint instanceof EventRecord events
                 ? feed.follow(events, endpoint.idleStrategy())
-                : feed.connect(endpoint.eventStreamConfig());
+                : feed.takeovers(endpoint.takeovers()).connect(endpoint.eventStreamConfig());
     }
 
     int poll() {

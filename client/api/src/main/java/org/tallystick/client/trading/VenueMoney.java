@@ -141,7 +141,7 @@ final class VenueMoney {
             EventStreamConfig config = endpoint instanceof EventRecord ? null : endpoint.eventStreamConfig();
             reader = config == null || config.isThroughGateway()
                     ? null
-                    : new EventStreamReader(config.startAt(Math.max(1, fromSeq)), this);
+                    : new EventStreamReader(config.startAt(Math.max(1, fromSeq)), this).takeovers(endpoint.takeovers());
             view = reader == null ? openView() : null;
         }
 

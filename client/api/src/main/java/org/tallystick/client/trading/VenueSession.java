@@ -12,6 +12,7 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.access.OutdatedSiteException;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.Liquidation;
 import org.tallystick.client.order.Listing;
@@ -187,11 +188,22 @@ final class VenueSession implements SessionListener, ConnectionListener {
         if (failure != null) {
             return failure.getMessage();
         }
+        if (connection.outdatedSite() != null) {
+            return this + " is " + connection.outdatedSite().getMessage();
+        }
         if (connection.isConnected()) {
             return this + (isReady ? " has " + queue.size() + " unanswered requests" : " waits for the exchange");
         }
         RuntimeException cause = connection.lastFailure();
         return this + " is not connected; is the exchange running?" + (cause == null ? "" : " " + cause.getMessage());
+    }
+
+    /** Throws if it has reached only an old site, after it has tried all addresses or run out of time. */
+    void checkSite(boolean isLate) {
+        if (connection.outdatedSite() != null
+                && (isLate || connection.lastFailure() instanceof OutdatedSiteException)) {
+            throw connection.outdatedSite();
+        }
     }
 
     /** For a new order or alert. A venue that never answered has no symbols to check: its builders refuse to send. */

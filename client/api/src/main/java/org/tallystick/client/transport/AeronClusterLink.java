@@ -10,6 +10,8 @@ import io.aeron.cluster.codecs.EventCode;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
 import io.aeron.security.AuthenticationException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +21,7 @@ import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeFullException;
+import org.tallystick.client.access.OutdatedSiteException;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.internal.ClientTerms;
 import org.tallystick.codecs.internal.StatedSchema;
@@ -47,6 +50,13 @@ public final class AeronClusterLink implements ClusterLink {
     private final Listener listener;
     private final Egress egress = new Egress();
     private final DriverClient client;
+    private final SiteCheck site;
+
+    /** After an old site has answered, each member is tried alone, because Aeron would choose the same one again. */
+    private final Deque<String> untriedMembers = new ArrayDeque<>();
+
+    private boolean isTryingMembers;
+    private boolean isOutdated;
 
     /** Null where the configuration names the address for answers. */
     private final OwnAddress ownAddress;
@@ -82,6 +92,7 @@ public final class AeronClusterLink implements ClusterLink {
         this.config = config;
         this.listener = listener;
         this.client = client;
+        this.site = listener.site();
         this.relayed = relayed;
         this.relayedCredentials = relayed == null ? null : new RelayedCredentials(relayed);
         this.ownAddress = OwnAddress.ON_THE_ROUTE.equals(config.egressChannel()) && config.ingressEndpoints() != null
@@ -172,8 +183,10 @@ public final class AeronClusterLink implements ClusterLink {
             if (answers == null) {
                 return 0;
             }
+            isTryingMembers = !untriedMembers.isEmpty();
             credentials = new ClientCredentials(
-                    isKeyWithheld ? null : config.key(), config.principal(), false, config.shard());
+                            isKeyWithheld ? null : config.key(), config.principal(), false, config.shard())
+                    .checkedBy(site);
             connect = AeronCluster.asyncConnect(clusterContext()
                     .egressChannel(relayed == null ? StatedSchema.addTo(answers) : relayed.egressChannel(answers)));
             state = State.CONNECTING;
@@ -190,7 +203,7 @@ public final class AeronClusterLink implements ClusterLink {
                 .ownsAeronClient(false)
                 .errorHandler(client::onError)
                 .ingressChannel(ingressChannel())
-                .ingressEndpoints(config.ingressEndpoints())
+                .ingressEndpoints(isTryingMembers ? untriedMembers.remove() : config.ingressEndpoints())
                 .egressStreamId(config.egressStreamId())
                 .egressListener(egress)
                 .idleStrategy(config.idle())
@@ -216,6 +229,9 @@ public final class AeronClusterLink implements ClusterLink {
         int step = connect.step();
         try {
             cluster = connect.poll();
+        } catch (OutdatedSiteException e) {
+            leaveOldSite(nowNs);
+            return 1;
         } catch (AuthenticationException e) {
             onRefused(e, nowNs);
             return 1;
@@ -240,12 +256,32 @@ public final class AeronClusterLink implements ClusterLink {
         closedDetail = "";
         isKeyWithheld = false;
         isCut = false;
+        isOutdated = false;
         hasBeenConnected = true;
         connectionId = cluster.clusterSessionId();
         keepAliveDeadlineNs = nowNs + KEEP_ALIVE_NS;
         onAnswer();
         listener.onConnected(connectionId);
         return 1;
+    }
+
+    private void leaveOldSite(long nowNs) {
+        if (!isTryingMembers
+                && config.ingressEndpoints() != null
+                && config.ingressEndpoints().contains(",")) {
+            untriedMembers.addAll(List.of(config.ingressEndpoints().split(",")));
+        }
+        if (untriedMembers.isEmpty()) {
+            client.onError(site.refusal());
+            delayNs = maxDelayNs;
+        }
+        lose(nowNs, site.refusal().getMessage());
+    }
+
+    @Override
+    public void onOutdated() {
+        isCut = true;
+        isOutdated = true;
     }
 
     private void onRefused(AuthenticationException refusal, long nowNs) {
@@ -292,7 +328,10 @@ public final class AeronClusterLink implements ClusterLink {
             }
             return work + 1;
         }
-        if (state == State.CONNECTED && (isCut || cluster.isClosed())) {
+        if (state == State.CONNECTED && isOutdated) {
+            leaveOldSite(nowNs);
+            work++;
+        } else if (state == State.CONNECTED && (isCut || cluster.isClosed())) {
             lose(nowNs, closedDetail.isEmpty() ? "the exchange does not answer any more" : closedDetail);
             work++;
         }
@@ -313,6 +352,9 @@ public final class AeronClusterLink implements ClusterLink {
         attemptLater(nowNs);
         if (wasConnected) {
             lostNs = nowNs;
+            if (!isOutdated) {
+                untriedMembers.clear();
+            }
             listener.onLost(detail);
             if (config.reconnection().giveUpAfter().isZero()) {
                 end(detail);

@@ -8,8 +8,10 @@ import java.security.SecureRandom;
 import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ClientKey;
+import org.tallystick.client.access.OutdatedSiteException;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.internal.StatedSite;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.keys.Handshake.Challenge;
 import org.tallystick.codecs.keys.KeyPrincipal;
@@ -25,12 +27,19 @@ public final class ClientCredentials implements CredentialsSupplier {
     private Challenge challenge;
     private long token;
     private long clusterId;
+    private SiteCheck site;
 
     ClientCredentials(ClientKey key, String name, boolean isArchive, int shard) {
         this.shard = shard;
         this.key = key;
         this.name = name;
         this.isArchive = isArchive;
+    }
+
+    /** Makes it throw an {@link OutdatedSiteException} at the challenge of an old site. */
+    ClientCredentials checkedBy(SiteCheck check) {
+        site = check;
+        return this;
     }
 
     public static ClientCredentials ofReader(ClientKey key) {
@@ -78,6 +87,13 @@ public final class ClientCredentials implements CredentialsSupplier {
         Challenge asked = key == null ? null : told;
         clusterId = asked == null ? 0 : asked.clusterId();
         RejectReason refusal = asked == null ? RejectReason.NONE : asked.refusal();
+
+        if (site != null
+                && asked != null
+                && asked.namesSite()
+                && !site.admits(StatedSite.ofNonce(clusterId, asked.nonce()))) {
+            throw site.refusal();
+        }
         if (refusal == RejectReason.TOO_MANY_ATTEMPTS || refusal == RejectReason.BAD_SIGNATURE) {
             // The own signature was right, so somebody else has got in the way.
             throw new AeronException("the exchange rejected this attempt: " + refusal);

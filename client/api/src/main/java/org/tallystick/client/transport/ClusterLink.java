@@ -2,6 +2,7 @@ package org.tallystick.client.transport;
 
 import org.agrona.DirectBuffer;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.access.Takeovers;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.types.RejectReason;
 
@@ -32,6 +33,9 @@ public interface ClusterLink extends AutoCloseable {
     /** The exchange counts the connection no more: nothing else is read from it, and it is lost. */
     default void onCut(RejectReason reason) {}
 
+    /** The site is an old one: nothing else is read from it or sent to it, and the other addresses are tried. */
+    default void onOutdated() {}
+
     /** Number that the exchange's log gives the connection; of the last one where there is none now. */
     long connectionId();
 
@@ -43,6 +47,11 @@ public interface ClusterLink extends AutoCloseable {
 
     /** Hears what becomes of a link. */
     interface Listener {
+        /** Judges the sites that the link reaches. The link asks once. */
+        default SiteCheck site() {
+            return new SiteCheck(new Takeovers());
+        }
+
         /** There is a connection, the first or another one. */
         void onConnected(long connectionId);
 

@@ -6,6 +6,7 @@ import java.util.StringJoiner;
 import org.agrona.CloseHelper;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.access.Takeovers;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderRequestEncoder;
@@ -24,9 +25,13 @@ public final class FeedQuestion implements AutoCloseable {
     private long oldestSeq;
 
     public FeedQuestion(EventStreamConfig config, ReaderRequestEncoder request) {
+        this(config, request, new Takeovers());
+    }
+
+    public FeedQuestion(EventStreamConfig config, ReaderRequestEncoder request, Takeovers seen) {
         this.config = config;
         this.request = request;
-        routes = new FeedRoutes(config);
+        routes = new FeedRoutes(config, new SiteCheck(seen));
     }
 
     /** Returns how much was done. */

@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.Reconnection;
+import org.tallystick.client.access.Takeovers;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.feed.ReaderRequestEncoder;
 import org.tallystick.codecs.gateway.GatewayService;
@@ -20,11 +21,17 @@ public final class FeedRoutes {
     private final Gateways gateways;
 
     private final List<String> hosts;
+    private final SiteCheck site;
     private int feedsOfHost = 1;
     private int route;
     private long attemptNs = System.nanoTime();
 
     public FeedRoutes(EventStreamConfig config) {
+        this(config, new SiteCheck(new Takeovers()));
+    }
+
+    public FeedRoutes(EventStreamConfig config, SiteCheck site) {
+        this.site = site;
         this.config = config;
         gateways = config.isThroughGateway()
                 ? new Gateways(GatewayAddress.ofChannel(config.archives().get(0)), Reconnection.DEFAULT)
@@ -48,7 +55,7 @@ public final class FeedRoutes {
 
     public ReaderLink open(ReaderRequestEncoder request) throws IOException {
         if (gateways == null) {
-            return new ReaderLink(current(), config, request);
+            return new ReaderLink(current(), config, request).checkedBy(site);
         }
         GatewayConnection connection = gateways.open(new GatewayConnection.Logon(
                 GatewayService.OWN_VIEW,
@@ -57,7 +64,7 @@ public final class FeedRoutes {
                 route / hosts.size(),
                 request.buffer().byteArray(),
                 config.timeout()));
-        return new ReaderLink(null, new RelayedView(connection, this::onFeedCount), config);
+        return new ReaderLink(null, new RelayedView(connection, this::onFeedCount), config).checkedBy(site);
     }
 
     private void onFeedCount(int count) {

@@ -9,6 +9,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.access.Takeovers;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
@@ -70,8 +71,8 @@ public final class GapReader implements AutoCloseable {
     }
 
     /** For the reports below {@code to}. It gives up after the timeout without any. */
-    public GapReader(EventStreamConfig config, Duration timeout, Gap gap, long to) {
-        routes = new FeedRoutes(config.timeout(SILENCE));
+    public GapReader(EventStreamConfig config, Duration timeout, Gap gap, long to, Takeovers seen) {
+        routes = new FeedRoutes(config.timeout(SILENCE), new SiteCheck(seen));
         timeoutNs = timeout.toNanos();
         this.gap = gap;
         this.to = to;

@@ -12,6 +12,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ClientKey;
+import org.tallystick.client.access.OutdatedSiteException;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.gateway.ChallengeDecoder;
@@ -200,6 +201,8 @@ public final class GatewayConnection implements AutoCloseable {
             response = tls == null
                     ? credentials.onChallenge(challenge)
                     : credentials.respond(challenge, GatewayFrames.token(tls.serverCertificate(), challenge));
+        } catch (OutdatedSiteException e) {
+            throw new GatewayFailure(GatewayFailure.Kind.PASSING, e.getMessage(), e);
         } catch (AeronException e) {
             throw GatewayFailure.misconfigured("its challenge is not for what this client asked", e);
         }

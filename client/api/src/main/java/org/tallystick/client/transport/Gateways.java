@@ -8,6 +8,7 @@ import java.util.StringJoiner;
 import java.util.concurrent.ThreadLocalRandom;
 import javax.net.ssl.TrustManager;
 import org.tallystick.client.Reconnection;
+import org.tallystick.client.access.OutdatedSiteException;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.gateway.GatewayService;
 import org.tallystick.codecs.types.RejectReason;
@@ -121,6 +122,21 @@ public final class Gateways {
     private boolean isLasting(GatewayFailure failure) {
         return failure.kind == GatewayFailure.Kind.REJECTED
                 || failure.kind == GatewayFailure.Kind.MISCONFIGURED && !hasBeenServed;
+    }
+
+    /** Whether the present gateway is the last that has not failed. */
+    boolean isLastResort() {
+        return failures.containsKey(current()) || failures.size() >= count() - 1;
+    }
+
+    /** Null unless all have failed, and one because it leads to an old site. */
+    OutdatedSiteException outdated() {
+        for (GatewayFailure failure : failures.values()) {
+            if (failures.size() == count() && failure.getCause() instanceof OutdatedSiteException refusal) {
+                return refusal;
+            }
+        }
+        return null;
     }
 
     /** Whether all have failed, and one for lack of capacity. */

@@ -9,6 +9,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.access.OutdatedSiteException;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.feed.ReaderFrame;
@@ -54,6 +55,11 @@ public final class ReaderLink implements AutoCloseable {
         isAdmitted = relayed != null;
         credentials = ClientCredentials.ofReader(config.key());
         timeoutNs = config.timeout().toNanos();
+    }
+
+    ReaderLink checkedBy(SiteCheck site) {
+        (relayed == null ? credentials : relayed.connection.credentials).checkedBy(site);
+        return this;
     }
 
     /** A request for the newest snapshot, without any past. */
@@ -115,7 +121,7 @@ public final class ReaderLink implements AutoCloseable {
                 out = frame(ReaderFrame.RESPONSE, credentials.onChallenge(copy()));
             } catch (AccessRefusedException e) {
                 throw e;
-            } catch (AeronException e) {
+            } catch (AeronException | OutdatedSiteException e) {
                 throw new IOException(e.getMessage(), e);
             }
         }

@@ -24,13 +24,14 @@ public final class TcpLink implements ClusterLink {
 
     private final Listener listener;
     private final Gateways gateways;
+    private final SiteCheck site;
     private final GatewayConnection.Logon logon;
     private final Duration giveUpAfter;
 
     private GatewayConnection connection;
     private ClientCredentials proof;
     private RuntimeException lastFailure;
-    private RejectReason cut;
+    private IOException cut;
     private long connectionId = Aeron.NULL_VALUE;
     private long lostNs;
     private boolean isConnected;
@@ -41,6 +42,7 @@ public final class TcpLink implements ClusterLink {
 
     public TcpLink(ConnectionConfig config, Listener listener) {
         this.listener = listener;
+        site = listener.site();
         GatewayAddress address = GatewayAddress.ofChannel(config.ingressChannel());
         gateways = new Gateways(address.withShard(config.shard()), config.reconnection());
         logon = new GatewayConnection.Logon(
@@ -65,6 +67,7 @@ public final class TcpLink implements ClusterLink {
         try {
             if (connection == null && gateways.isDue(nowNs)) {
                 connection = gateways.open(logon);
+                connection.credentials.checkedBy(site);
             }
             return connection == null ? 0 : deliver(nowNs);
         } catch (IOException e) {
@@ -100,7 +103,7 @@ public final class TcpLink implements ClusterLink {
 
     private void checkNotCut() throws IOException {
         if (cut != null) {
-            throw new IOException("the exchange has dropped the connection: " + cut);
+            throw cut;
         }
     }
 
@@ -113,6 +116,9 @@ public final class TcpLink implements ClusterLink {
                         .wrapAndApplyHeader(message, 0, connection.in.header)
                         .memberId());
             case CONNECTED -> {
+                if (site.isRetired() && !gateways.isLastResort()) {
+                    throw new IOException(SiteCheck.RETIRED);
+                }
                 isConnected = true;
                 lastFailure = null;
                 proof = connection.credentials;
@@ -129,7 +135,9 @@ public final class TcpLink implements ClusterLink {
         boolean wasConnected = isConnected;
         disconnect();
         RuntimeException verdict = gateways.onFailure(cause, nowNs);
-        if (verdict == null) {
+        if (verdict == null && gateways.outdated() != null) {
+            lastFailure = gateways.outdated();
+        } else if (verdict == null) {
             lastFailure = gateways.isFull()
                     ? new ExchangeFullException(gateways.obstacle())
                     : new UncheckedIOException(gateways.obstacle(), cause);
@@ -203,7 +211,12 @@ public final class TcpLink implements ClusterLink {
 
     @Override
     public void onCut(RejectReason reason) {
-        cut = reason;
+        cut = new IOException("the exchange has dropped the connection: " + reason);
+    }
+
+    @Override
+    public void onOutdated() {
+        cut = site.failure();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.tallystick.engine.session;
 
 import java.util.List;
+import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
@@ -23,6 +24,7 @@ import org.tallystick.codecs.entry.RetransmitRejectEncoder;
 import org.tallystick.codecs.entry.RulesUpgradeEncoder;
 import org.tallystick.codecs.entry.SequenceEncoder;
 import org.tallystick.codecs.entry.TerminateEncoder;
+import org.tallystick.codecs.internal.StatedSite;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.codecs.types.TerminationReason;
@@ -50,6 +52,7 @@ public final class SessionReplies {
     private final GenesisAckEncoder genesisAck = new GenesisAckEncoder();
 
     private Rules rules = new Rules(0);
+    private Supplier<StatedSite> site = () -> StatedSite.ofWord(0, 0);
 
     public SessionReplies(EgressSink egress) {
         this.egress = egress;
@@ -58,6 +61,11 @@ public final class SessionReplies {
     /** The rules decide whether an {@code EstablishmentAck} offers bundles and rows. */
     public void follow(Rules inForce) {
         rules = inForce;
+    }
+
+    /** Names the source of what a {@code NegotiationResponse} states about takeovers. */
+    public void state(Supplier<StatedSite> source) {
+        site = source;
     }
 
     private void reply(long connectionId, int blockLength) {
@@ -103,7 +111,18 @@ public final class SessionReplies {
                 .sessionId(session.id());
         List<Generations.Restore> restores = generations.restores();
         header.version(restores.isEmpty() ? 0 : NegotiationResponseDecoder.restoresDecoderSinceVersion());
-        if (!restores.isEmpty()) {
+        StatedSite stated = site.get();
+        if (stated.word() == 0) {
+            header.blockLength(NegotiationResponseEncoder.clusterIdEncodingOffset());
+            negotiationResponse.limit(HEADER + NegotiationResponseEncoder.clusterIdEncodingOffset());
+        } else {
+            header.version(NegotiationResponseEncoder.takeoverIdSinceVersion());
+            negotiationResponse
+                    .clusterId(stated.clusterId())
+                    .takeoverId(stated.takeoverId())
+                    .retired((short) (stated.isRetired() ? 1 : 0));
+        }
+        if (!restores.isEmpty() || stated.word() != 0) {
             int count = Math.min(restores.size(), MOST_RESTORES);
             NegotiationResponseEncoder.RestoresEncoder group = negotiationResponse.restoresCount(count);
             restores.subList(restores.size() - count, restores.size())

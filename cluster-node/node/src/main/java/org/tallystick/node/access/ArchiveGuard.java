@@ -9,6 +9,7 @@ import io.aeron.archive.Archive;
 import io.aeron.archive.codecs.AuthConnectRequestDecoder;
 import io.aeron.archive.codecs.BoundedReplayRequestDecoder;
 import io.aeron.archive.codecs.ConnectRequestDecoder;
+import io.aeron.archive.codecs.FindLastMatchingRecordingRequestDecoder;
 import io.aeron.archive.codecs.MessageHeaderDecoder;
 import io.aeron.archive.codecs.PurgeSegmentsRequestDecoder;
 import io.aeron.archive.codecs.ReplayRequestDecoder;
@@ -22,6 +23,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.internal.StatedSite;
 import org.tallystick.node.internal.AgentThreads;
 import org.tallystick.node.internal.ArchiveInternals;
 import org.tallystick.node.storage.LogPurge;
@@ -113,6 +115,7 @@ public final class ArchiveGuard implements FragmentHandler {
                         && hasRoom(BoundedReplayRequestDecoder.replayStreamIdEncodingOffset(), image);
             case StopReplayRequestDecoder.TEMPLATE_ID -> isSender(image) && mayStop(image);
             case PurgeSegmentsRequestDecoder.TEMPLATE_ID -> isSender(image) && limitPurge();
+            case FindLastMatchingRecordingRequestDecoder.TEMPLATE_ID -> isSender(image) && !answerAboutSite();
             default -> isSender(image);
         };
     }
@@ -158,6 +161,17 @@ public final class ArchiveGuard implements FragmentHandler {
             request.putLong(position, Aeron.NULL_VALUE, LITTLE_ENDIAN);
         }
         return true;
+    }
+
+    /** Returns false for a real search, which is left to Aeron. */
+    private boolean answerAboutSite() {
+        FindLastMatchingRecordingRequestDecoder search = new FindLastMatchingRecordingRequestDecoder()
+                .wrap(request, BODY, header.blockLength(), header.version());
+        boolean isAboutSite = search.streamId() == StatedSite.STREAM_ID && aeron.principalOf(sessionId()) != null;
+        if (isAboutSite) {
+            aeron.sendOk(sessionId(), search.correlationId(), gate.fence().answer(search.sessionId()));
+        }
+        return isAboutSite;
     }
 
     private boolean mayStop(Image image) {

@@ -7,6 +7,7 @@ import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.RetirementEncoder;
+import org.tallystick.codecs.internal.StatedSite;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.engine.ExchangeEngine;
@@ -107,6 +108,17 @@ public final class Fence {
         isHolding = !isRetired && Math.max(undecidedId, accepted == null ? 0 : accepted.id()) > takeoverId;
     }
 
+    /** What the node tells its clients. */
+    public StatedSite stated() {
+        return new StatedSite(gate.genesis().clusterId(), takeoverId, isRetired);
+    }
+
+    /** The archive's answer to a reader's question about the site. */
+    long answer(int question) {
+        long starting = isCaughtUp ? 0 : StatedSite.STARTING;
+        return question == StatedSite.ASK_CLUSTER ? gate.genesis().clusterId() : stated().word() | starting;
+    }
+
     public boolean isHolding() {
         return isHolding;
     }
@@ -122,7 +134,11 @@ public final class Fence {
     /** On the engine's thread. */
     public void follow(ExchangeEngine engine) {
         takeoverId = engine.venue().sessions().generations().takeoverId();
+        boolean wasRetired = isRetired;
         isRetired = engine.venue().exchange().blocks().site() == SiteState.RETIRED;
+        if (isRetired && !wasRetired) {
+            gate.sweepSoon();
+        }
         if (isHolding) {
             review();
         }

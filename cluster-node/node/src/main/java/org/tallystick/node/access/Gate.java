@@ -55,6 +55,7 @@ public final class Gate {
     private volatile boolean hasJoined;
     private volatile ClientCapacity room;
     private boolean isSweepDue;
+    private boolean hasAnnouncedRetirement;
 
     public Gate(AccessConfig config, Member self, Consumer<String> warnings) {
         this.nodeKey = config.nodeKey();
@@ -246,15 +247,20 @@ public final class Gate {
         if (isSweepDue && cluster.role() == Cluster.Role.LEADER) {
             isSweepDue = false;
             Map<Long, byte[]> ofNodes = new HashMap<>();
+            // Clients learn of a retirement when they connect again, and then try their other addresses.
+            boolean closesClients = !hasAnnouncedRetirement && fence.stated().isRetired();
             for (ClientSession session : List.copyOf(cluster.clientSessions())) {
                 if (NodePrincipal.isReserved(new String(session.encodedPrincipal(), StandardCharsets.US_ASCII))) {
                     ofNodes.put(session.id(), session.encodedPrincipal());
                 }
-                if (!mayStay(session.encodedPrincipal()) && !cluster.closeClientSession(session.id())) {
+                boolean mustGo =
+                        closesClients && !ofNodes.containsKey(session.id()) || !mayStay(session.encodedPrincipal());
+                if (mustGo && !cluster.closeClientSession(session.id())) {
                     isSweepDue = true;
                 }
             }
             nodePrincipals = ofNodes;
+            hasAnnouncedRetirement |= closesClients && !isSweepDue;
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.BiPredicate;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.internal.StatedSite;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.keys.Handshake.Challenge;
 import org.tallystick.codecs.keys.Handshake.ForShard;
@@ -144,7 +145,12 @@ abstract class KeyAuthenticator implements Authenticator {
         }
         byte[] nonce = new byte[Handshake.NONCE_LENGTH];
         random.nextBytes(nonce);
-        attempt.challenge = new Challenge(reason, isArchive, gate.genesis().clusterId(), nonce, name);
+        attempt.challenge = new Challenge(
+                reason,
+                isArchive,
+                gate.genesis().clusterId(),
+                gate.fence().stated().stamp(nonce),
+                name);
         session.challenge(attempt.challenge.encode());
     }
 
@@ -207,7 +213,12 @@ abstract class KeyAuthenticator implements Authenticator {
 
     /** Sends the reason; the next round finds no attempt, and rejects. */
     private void refuse(SessionProxy session, String who, RejectReason reason, String detail, long nowMs) {
-        if (session.challenge(new Challenge(reason, isArchive, 0, new byte[Handshake.NONCE_LENGTH], detail).encode())) {
+        // An old site lacks the keys that were registered after the takeover, and its rejection must not end their
+        // clients.
+        StatedSite site =
+                reason == RejectReason.UNKNOWN_KEY && !isArchive ? gate.fence().stated() : StatedSite.ofWord(0, 0);
+        byte[] nonce = site.stamp(new byte[Handshake.NONCE_LENGTH]);
+        if (session.challenge(new Challenge(reason, isArchive, site.clusterId(), nonce, detail).encode())) {
             attempts.remove(session.sessionId());
             gate.onRefused(who, reason, nowMs);
         }

@@ -37,6 +37,7 @@ public final class ArchiveInternals {
             LOOKUPS.field("io.aeron.archive.CreateReplayPublicationSession", "controlSession", Object.class);
     private static final Field SESSION_ID = LOOKUPS.field(SESSION, "controlSessionId", long.class);
     private static final Field PRINCIPAL = LOOKUPS.field(SESSION, "encodedPrincipal", byte[].class);
+    private static final Method SEND_OK = LOOKUPS.method(SESSION, "sendOkResponse", long.class, long.class);
     private static final Method SEND_ERROR =
             LOOKUPS.method(SESSION, "sendErrorResponse", long.class, long.class, String.class);
 
@@ -114,6 +115,11 @@ public final class ArchiveInternals {
     /** The session must be known. */
     public void sendError(long sessionId, long correlationId, long code, String reason) {
         Lookups.call(SEND_ERROR, Lookups.get(SESSION_OF_INFO, infos.get(sessionId)), correlationId, code, reason);
+    }
+
+    /** The session must be known. */
+    public void sendOk(long sessionId, long correlationId, long result) {
+        Lookups.call(SEND_OK, Lookups.get(SESSION_OF_INFO, infos.get(sessionId)), correlationId, result);
     }
 
     private static byte[] principalIn(Field session, Object holder) {

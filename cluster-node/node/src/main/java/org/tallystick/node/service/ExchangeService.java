@@ -194,6 +194,7 @@ public final class ExchangeService implements ClusteredService {
                         RestoreMarker.isOfShard(correlationId),
                         RestoreMarker.takeoverId(correlationId));
                 hasRestoredConnections = true;
+                gate.fence().follow(engine);
                 return;
             }
             if (!ServiceTimer.isOwn(correlationId)) {
@@ -362,6 +363,9 @@ public final class ExchangeService implements ClusteredService {
             long beganNs = System.nanoTime();
             snapshot.read(snapshotImage, engine, storage.snapshotOrders(), cluster.idleStrategy(), this::watchMemory);
             watch.onSnapshotLoaded(beganNs, cluster.logPosition());
+            if (engine.hasGenesis()) {
+                gate.fence().follow(engine);
+            }
         }
         archiveContext.aeron(cluster.aeron()).ownsAeronClient(false);
         events = new EventPublication(

@@ -6,6 +6,8 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
+import org.tallystick.codecs.internal.StatedSite;
 import org.tallystick.node.Member;
 import org.tallystick.node.local.NodeStatus;
 
@@ -14,10 +16,17 @@ public final class LeaderProbe {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final List<Member> members;
+    private final Consumer<StatedSite> sites;
     private int first;
     private boolean hasReachedAny;
 
     public LeaderProbe(List<Member> members) {
+        this(members, site -> {});
+    }
+
+    /** The consumer receives what a member with a leader states about takeovers. */
+    public LeaderProbe(List<Member> members, Consumer<StatedSite> sites) {
+        this.sites = sites;
         this.members = List.copyOf(members);
     }
 
@@ -36,7 +45,11 @@ public final class LeaderProbe {
         try {
             MemberAnswer answer = new StatusClient(member, null, TIMEOUT).ask(StatusRequest.STATE);
             hasReachedAny = true;
-            return answer.status().state() == NodeStatus.State.UP;
+            boolean isUp = answer.status().state() == NodeStatus.State.UP;
+            if (isUp && answer.statedSite() != null) {
+                sites.accept(answer.statedSite());
+            }
+            return isUp;
         } catch (SocketException | SocketTimeoutException | UnknownHostException e) {
             return false;
         } catch (IOException e) {

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
+import org.tallystick.codecs.internal.StatedSite;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.node.counters.CatchUpProgress;
 import org.tallystick.node.local.NodeStatus;
@@ -25,6 +26,7 @@ final class MemberAnswer {
     static final String SNAPSHOT_BEGUN = "snapshotBegun";
 
     static final String SITE_STATE = "siteState";
+    private static final String TAKEOVER = "takeover";
     static final String VERDICT = "verdict";
     static final String SETTING = "set.";
     static final int MAX_LENGTH = 4096;
@@ -63,6 +65,16 @@ final class MemberAnswer {
             values.put(name, line.substring(0, Math.min(line.length(), MAX_VALUE_LENGTH)));
         }
         return this;
+    }
+
+    MemberAnswer add(StatedSite site) {
+        return site.clusterId() == 0 ? this : put(CLUSTER_ID, site.clusterId()).put(TAKEOVER, site.word());
+    }
+
+    /** Null before the genesis, and from an earlier release. */
+    StatedSite statedSite() {
+        long clusterId = number(CLUSTER_ID);
+        return values.containsKey(TAKEOVER) ? StatedSite.ofWord(clusterId, number(TAKEOVER)) : null;
     }
 
     MemberAnswer add(NodeStatus node) {

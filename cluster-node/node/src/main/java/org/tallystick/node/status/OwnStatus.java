@@ -70,7 +70,7 @@ public final class OwnStatus {
                 MemberAnswer.of(config.memberId(), config.members().size(), state);
         if (StatusRequest.STATE.equals(request.verb())) {
             // A rejection reveals as much, but is counted and logged.
-            return answer;
+            return answer.add(gate.fence().stated());
         }
         boolean isSnapshot = StatusRequest.SNAPSHOT.equals(request.verb());
         RejectReason refusal =

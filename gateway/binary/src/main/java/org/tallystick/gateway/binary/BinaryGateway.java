@@ -19,7 +19,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
+import org.tallystick.client.transport.SiteCheck;
 import org.tallystick.codecs.internal.Pulse;
+import org.tallystick.codecs.internal.StatedSite;
 import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.Worker;
@@ -172,7 +174,17 @@ public final class BinaryGateway implements AutoCloseable {
         if (System.nanoTime() - tickNs > config.timeout().toNanos()) {
             return "the gateway's thread has stalled";
         }
+        if (upstreams.stream().allMatch(each -> each.siteObstacle() != null)) {
+            return upstreams.get(0).siteObstacle();
+        }
         return upstreams.stream().allMatch(this::isLeaderMissing) ? "the last logon found no leader" : null;
+    }
+
+    /** Takes what a member has stated outside a logon. The index is that of its exchange in the configuration. For any thread. */
+    public void onSite(int index, StatedSite site) {
+        SiteCheck check = new SiteCheck(upstreams.get(index).takeovers);
+        check.admits(site);
+        upstreams.get(index).onSite(check);
     }
 
     private boolean isLeaderMissing(Upstream upstream) {

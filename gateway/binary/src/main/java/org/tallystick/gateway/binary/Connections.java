@@ -77,6 +77,9 @@ final class Connections implements Connection.Owner {
                     "with --shard, or in Hello, name one of this gateway's shards: "
                             + upstreams.stream().map(Upstream::shard).toList());
         }
+        // A logon finds out by itself.
+        String oldSite = fault == null && hello.service() == GatewayService.PUBLIC_FEED ? upstream.siteRefusal() : null;
+        fault = oldSite == null ? fault : new Goodbye(GoodbyeReason.UNAVAILABLE, oldSite);
         if (fault != null) {
             connection.goodbye(fault);
             return null;
@@ -86,7 +89,7 @@ final class Connections implements Connection.Owner {
         }
         Object claim = knownKeys.contains(hello.key()) ? hello.key() : "unknown";
         pend(connection, claim);
-        Proof proof = new Proof(connection, signatures, claim);
+        Proof proof = new Proof(connection, signatures, claim, upstream.takeovers);
         return hello.service() == GatewayService.ORDERS
                 ? new OrderRelay(
                         connection,

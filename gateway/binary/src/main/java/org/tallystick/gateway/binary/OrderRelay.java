@@ -51,6 +51,10 @@ final class OrderRelay implements Service, RelayedClient, ClusterLink.Listener {
         if (link == null) {
             return ticket.mayStart() ? start() : 0;
         }
+        if (proof.site.isOvertaken()) {
+            proof.leaveOldSite();
+            return 1;
+        }
         int work = link.poll(nowNs);
         if (untoldLeader != NO_MEMBER && link.reachesLeader()) {
             connection.out.newLeader(untoldLeader);
@@ -123,6 +127,9 @@ final class OrderRelay implements Service, RelayedClient, ClusterLink.Listener {
     public void onChallenge(byte[] challenge) {
         upstream.isLeaderMissing = false;
         proof.onChallenge(challenge);
+        if (proof.isChallenged() || proof.site.obstacle() != null) {
+            upstream.onSite(proof.site);
+        }
         if (proof.isChallenged()) {
             // Only a registered key is challenged. Its owner must not wait behind both impostors and invented keys.
             Object key = connection.hello().key();

@@ -5,8 +5,11 @@ import java.security.cert.Certificate;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.access.Takeovers;
+import org.tallystick.client.transport.SiteCheck;
 import org.tallystick.codecs.gateway.GoodbyeReason;
 import org.tallystick.codecs.internal.GatewayFrames;
+import org.tallystick.codecs.internal.StatedSite;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.types.RejectReason;
@@ -17,6 +20,8 @@ final class Proof {
     /** The part of the logon's time that a client has for its response, while it occupies the exchange. */
     private static final int RESPONSE_PART = 5;
 
+    final SiteCheck site;
+
     private final Connection connection;
     private final LoginLimits limits;
     private final Object claim;
@@ -26,7 +31,8 @@ final class Proof {
     private CompletableFuture<Boolean> check;
 
     /** Signature checks of one address take turns by {@code claim}. */
-    Proof(Connection connection, LoginLimits limits, Object claim) {
+    Proof(Connection connection, LoginLimits limits, Object claim, Takeovers seen) {
+        site = new SiteCheck(seen);
         this.connection = connection;
         this.limits = limits;
         this.claim = claim;
@@ -37,6 +43,8 @@ final class Proof {
         Handshake.Challenge told = Handshake.Challenge.decode(bytes);
         if (told == null || told.refusal() == RejectReason.NONE && challenge != null) {
             connection.goodbye(GoodbyeReason.UNAVAILABLE, "the exchange sent an unexpected challenge");
+        } else if (told.namesSite() && !site.admits(StatedSite.ofNonce(told.clusterId(), told.nonce()))) {
+            leaveOldSite();
         } else if (told.refusal() == RejectReason.NONE) {
             challenge = told;
             challengedNs = System.nanoTime();
@@ -44,6 +52,10 @@ final class Proof {
         } else {
             connection.goodbye(goodbyeFor(told));
         }
+    }
+
+    void leaveOldSite() {
+        connection.goodbye(GoodbyeReason.UNAVAILABLE, site.obstacle());
     }
 
     private static Goodbye goodbyeFor(Handshake.Challenge told) {

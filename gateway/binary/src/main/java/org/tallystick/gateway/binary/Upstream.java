@@ -4,7 +4,9 @@ import java.io.File;
 import java.time.Clock;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.access.Takeovers;
 import org.tallystick.client.transport.DriverClient;
+import org.tallystick.client.transport.SiteCheck;
 
 /** What the connections to one cluster share. */
 final class Upstream implements AutoCloseable {
@@ -14,13 +16,20 @@ final class Upstream implements AutoCloseable {
     /** For the streams of the public feed. */
     private static final long SPARE_MEMORY = 24 << 20;
 
+    /** A gateway that is not ready may get no logon that shows a change. */
+    private static final long SITE_LIFETIME_NS = BinaryConfig.TIMEOUT.toNanos();
+
     final ExchangeEndpoint exchange;
+    final Takeovers takeovers;
     final IdleStrategy idle;
     final DriverClient driver;
     final LogonQueue logons = new LogonQueue(Clock.systemUTC());
     final PublicFeed feed;
     private final File sharedMemory;
     private final int shards;
+    private volatile SiteCheck lastSite = new SiteCheck(new Takeovers());
+    private volatile long siteNs;
+
     int links;
     long messagesIn;
     long messagesOut;
@@ -32,6 +41,7 @@ final class Upstream implements AutoCloseable {
 
     Upstream(ExchangeEndpoint exchange, IdleStrategy idle, int shards) {
         this.exchange = exchange;
+        takeovers = exchange.takeovers();
         this.idle = idle;
         this.shards = shards;
         sharedMemory = new File(exchange.connectionConfig("").aeronFolder());
@@ -47,6 +57,22 @@ final class Upstream implements AutoCloseable {
     /** A cluster that the gateway was given without a number is shard 0. */
     int shard() {
         return Math.max(0, exchange.shard());
+    }
+
+    /** A member has stated its site. For any thread. */
+    void onSite(SiteCheck checked) {
+        siteNs = System.nanoTime();
+        lastSite = checked;
+    }
+
+    /** Says that the site was lately found to be old or retired; otherwise null. */
+    String siteObstacle() {
+        return System.nanoTime() - siteNs < SITE_LIFETIME_NS ? lastSite.obstacle() : null;
+    }
+
+    /** The same, but null for a retired site, which may be read. */
+    String siteRefusal() {
+        return lastSite.refusal() == null ? null : siteObstacle();
     }
 
     int poll(long nowNs) {

@@ -50,6 +50,7 @@ public final class FeedServer implements AutoCloseable {
         this.folder = folder;
         this.listener = listener;
         readers = new Readers(config, folder.oldestSeq().isPresent());
+        readers.takeovers.keepIn(config.folder(), config.log());
         logins = new Logins(listener, readers, mostLogins);
         accepting = Readers.thread(logins, "feed-logins");
     }
@@ -188,7 +189,7 @@ public final class FeedServer implements AutoCloseable {
                 while (!isClosed && !completion.isDone()) {
                     pulse.beat(market.isCaughtUp());
                     idle.idle(market.poll());
-                    obstacle = market.isCaughtUp() ? null : "it has not caught up with the event stream of any node";
+                    obstacle = market.obstacle();
                     hasReadBackup &= !market.isCaughtUp();
                     hasAskedPeers &= !market.isCaughtUp();
                     if (!ready.isDone() && state.feed().isCaughtUp()) {

@@ -23,6 +23,7 @@ import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderPrefixDecoder;
 import org.tallystick.codecs.feed.ReaderRequestDecoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
+import org.tallystick.codecs.internal.StatedSite;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.keys.VerifyingKey;
@@ -212,7 +213,8 @@ final class Login {
             claim = entry == null ? UNKNOWN_CLAIM : entry.participantId();
             byte[] nonce = new byte[Handshake.NONCE_LENGTH];
             RANDOM.nextBytes(nonce);
-            challenge = new Handshake.Challenge(RejectReason.NONE, true, 0, nonce, "");
+            StatedSite site = market.site();
+            challenge = new Handshake.Challenge(RejectReason.NONE, true, site.clusterId(), site.stamp(nonce), "");
             send(ReaderFrame.CHALLENGE, challenge.encode());
             enter(Step.RESPONSE);
         }

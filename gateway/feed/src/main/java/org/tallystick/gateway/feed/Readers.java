@@ -17,6 +17,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.KeyTable;
+import org.tallystick.client.access.Takeovers;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.gateway.common.KeyLookup;
 import org.tallystick.gateway.common.LoginLimits;
@@ -43,6 +44,7 @@ final class Readers implements AutoCloseable {
     private static final long WATCH_INTERVAL_MS = 100;
 
     final FeedConfig config;
+    final Takeovers takeovers;
 
     /** Whether the process found a snapshot in its folder. */
     final boolean isRestarted;
@@ -60,6 +62,7 @@ final class Readers implements AutoCloseable {
 
     Readers(FeedConfig config, boolean isRestarted) {
         this.config = config;
+        takeovers = config.exchange().takeovers();
         this.isRestarted = isRestarted;
         trusted = new HashSet<>(config.bootstrapKeys());
         ClientKey own = config.exchange().eventStreamConfig().key();

@@ -13,11 +13,14 @@ import org.tallystick.client.access.KeyTable;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.PublicFeedPublisher;
 import org.tallystick.client.market.ReaderState;
+import org.tallystick.client.transport.SiteCheck;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.HashReportedDecoder;
 import org.tallystick.codecs.events.KeyRevokedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
+import org.tallystick.codecs.internal.StatedSite;
+import org.tallystick.codecs.types.SiteState;
 import org.tallystick.gateway.common.KeyLookup;
 import org.tallystick.gateway.common.Turns;
 
@@ -63,9 +66,12 @@ final class ServedMarket implements AutoCloseable {
     private long stateDueNs = savedNs;
     private long toldNs = savedNs;
     private boolean hasCaughtUp;
+    private boolean hasToldRefusal;
 
     /** The last event, once the exchange has shown the running hash of the first snapshot; until then 0. */
     private volatile long checkedSeq;
+
+    private volatile long clusterId;
 
     private volatile boolean isCaughtUp;
     private volatile boolean hasRequests;
@@ -92,7 +98,7 @@ final class ServedMarket implements AutoCloseable {
         this.state = state;
         this.folder = folder;
         this.readers = readers;
-        feed = state.feed();
+        feed = state.feed().takeovers(readers.takeovers);
         firstSeq = feed.seq();
         savedSeq = firstSeq;
         history = new History(folder.history(), firstSeq, History.SEGMENT_LENGTH);
@@ -185,6 +191,9 @@ final class ServedMarket implements AutoCloseable {
         isCaughtUp = feed.isCaughtUp();
         hasCaughtUp |= isCaughtUp;
         if (checkedSeq != feed.seq() && (isCaughtUp || feed.seq() > firstSeq)) {
+            if (clusterId == 0) {
+                clusterId = feed.names().clusterId();
+            }
             checkedSeq = feed.seq();
         }
         long nowNs = System.nanoTime();
@@ -200,6 +209,27 @@ final class ServedMarket implements AutoCloseable {
         }
         tellProgress(nowNs);
         return work;
+    }
+
+    /** Why it is not ready, or null. It logs the refusal of a site once. */
+    String obstacle() {
+        if (isCaughtUp) {
+            hasToldRefusal = false;
+            return feed.siteState() == SiteState.RETIRED ? SiteCheck.RETIRED : null;
+        }
+        if (feed.outdatedSite() == null) {
+            return "it has not caught up with the event stream of any node";
+        }
+        if (!hasToldRefusal) {
+            hasToldRefusal = true;
+            config.log().accept(feed.obstacle());
+        }
+        return feed.obstacle();
+    }
+
+    /** What it tells a reader that logs in. For any thread. */
+    StatedSite site() {
+        return new StatedSite(clusterId, readers.takeovers.id(clusterId), false);
     }
 
     private void tellProgress(long nowNs) {

@@ -16,6 +16,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.access.OutdatedSiteException;
 import org.tallystick.client.access.SessionLease;
 import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.MessageLimits;
@@ -113,6 +114,9 @@ public final class FixGateway implements AutoCloseable {
         // It takes long, so it comes before the connection, which must be polled.
         DataDictionary dictionary = FixDictionary.load();
         ExchangeEndpoint exchange = config.exchange();
+        if (config.tokenFolder() != null) {
+            exchange.takeovers().keepIn(config.tokenFolder(), config.log());
+        }
         SessionLease lease = own(exchange.leaseSession(MessageLimits.FIX_GATEWAY_SESSION));
         connection = own(exchange.connect(config.principal(), new ConnectionEvents()));
         // A FIX session resends what its client asks for, by its own numbers.
@@ -171,6 +175,11 @@ public final class FixGateway implements AutoCloseable {
         @Override
         public void onDisconnected(String detail) {
             config.log().accept("the exchange is unavailable, so all sessions are closed: " + detail);
+        }
+
+        @Override
+        public void onOutdatedSite(OutdatedSiteException refusal) {
+            config.log().accept(refusal.getMessage());
         }
 
         @Override
@@ -269,6 +278,10 @@ public final class FixGateway implements AutoCloseable {
     /** Why it cannot take orders now, or null. Each call has the exchange asked, for the next call. */
     public String obstacle() {
         isProbed = true;
+        String site = connection.siteObstacle();
+        if (site != null) {
+            return site;
+        }
         if (!isConnected) {
             return "it has no connection to the exchange";
         }

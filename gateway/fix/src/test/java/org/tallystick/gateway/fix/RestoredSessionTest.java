@@ -62,6 +62,34 @@ class RestoredSessionTest {
         }
     }
 
+    @Test
+    void aClosedSiteRejectsOrdersAndTakesCancels() throws IOException {
+        try (FixFixture venue = launch("backup");
+                RawFixClient alice = venue.client("ALICE")) {
+            order(alice.logOn(venue.start()), "kept");
+        }
+        RecordSpan span = RecordSpan.of(
+                NodeFolder.open(folder.resolve("backup")), Long.MAX_VALUE, new Bound("all", 0, 0), JobProgress.NONE);
+        Restore.run(List.of(NodeConfig.builder(folder.resolve("new")).build()), span, false, 5, JobProgress.NONE);
+        try (FixFixture venue = launch("new");
+                RawFixClient alice = venue.client("ALICE")) {
+            FixGateway gateway = venue.start();
+            alice.logOn(gateway, "141=Y").expect("35=B");
+            alice.order("a", 2, "3", "100");
+            String rejection = alice.expect("35=8|150=8|39=8|11=a|55=ABC|54=2|38=3|103=2|58=SITE_CLOSED*");
+            String kept = "|41=kept1|55=ABC|54=1|38=1|60=" + RawFixClient.now();
+            alice.send("G", "11=b" + kept + "|40=2|44=101");
+            alice.expect("35=9|11=b|41=kept1|102=2|434=2|58=SITE_CLOSED*");
+            alice.send("F", "11=c" + kept);
+            alice.expect("35=8|150=4|11=c");
+            alice.logOut();
+
+            alice.logOn(gateway).send("2", "7=3|16=4");
+            alice.expect("35=8|43=Y|150=8|11=a|103=2|17=" + field(rejection, 17));
+            alice.expect("35=9|43=Y|11=b|102=2");
+        }
+    }
+
     private FixFixture launch(String name) {
         return new FixFixture(EmbeddedConfig.defaults().folder(folder.resolve(name)), UnaryOperator.identity());
     }

@@ -1,6 +1,7 @@
 package org.tallystick.gateway.door;
 
 import java.time.Instant;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +14,7 @@ import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
 import org.tallystick.gateway.http.Entrance;
 import org.tallystick.gateway.http.Route;
+import org.tallystick.gateway.http.TakeoverHeader;
 import org.tallystick.gateway.market.HistoryLoss;
 
 /** Finds out who is behind a request, and holds him to his roles and limits. */
@@ -21,6 +23,11 @@ public final class RequestAuthenticator implements Entrance {
     public interface Log {
         /** For a gateway without a cluster. */
         Log NONE = new Log() {};
+
+        /** {@return the id of the latest takeover, by the cluster's id} */
+        default Map<Long, Long> takeover() {
+            return Map.of();
+        }
 
         /** {@return done when the gateway has seen all that was committed before this call} */
         default CompletableFuture<Void> catchUp() {
@@ -67,6 +74,7 @@ public final class RequestAuthenticator implements Entrance {
     @Override
     public CompletableFuture<Caller> admit(Call call) {
         checkWritable(call);
+        TakeoverHeader.check(call, takeover());
         checkHistory(call);
         CompletableFuture<Caller> admitted;
         try {
@@ -109,6 +117,11 @@ public final class RequestAuthenticator implements Entrance {
         if (!caller.isValid()) {
             throw ApiException.accessEnded();
         }
+    }
+
+    /** See {@link Log#takeover}. */
+    public Map<Long, Long> takeover() {
+        return log.takeover();
     }
 
     private void checkWritable(Call call) {

@@ -159,12 +159,12 @@ public final class Sites {
                 .put(
                         "Access-Control-Expose-Headers",
                         "Retry-After, RateLimit-Limit, RateLimit-Remaining, Tally-Seq, Tally-Next,"
-                                + " Tally-Kept-From, Tally-Repeated, Tally-History, Tally-Warning");
+                                + " Tally-Kept-From, Tally-Repeated, Tally-History, Tally-Warning, Tally-Takeover");
         if (request.getMethod().equals("OPTIONS")) {
             headers.put("Access-Control-Allow-Methods", "GET, POST, DELETE")
                     .put(
                             "Access-Control-Allow-Headers",
-                            "Content-Type, Authorization, Tally-Key, Tally-Timestamp, Tally-Signature, Tally-History, Tally-Queue, Idempotency-Key")
+                            "Content-Type, Authorization, Tally-Key, Tally-Timestamp, Tally-Signature, Tally-History, Tally-Queue, Idempotency-Key, Tally-Takeover")
                     .put("Access-Control-Max-Age", "600");
         }
     }

@@ -20,6 +20,11 @@ public abstract class CommandLink {
     /** {@return whether it is connected, and receives events} */
     public abstract boolean isInService();
 
+    /** {@return a sentence if its site is an old one or is retired, else null} */
+    public String siteObstacle() {
+        return null;
+    }
+
     /** {@return what completes when the market has all that was committed before this call} */
     public abstract CompletableFuture<Void> catchUp();
 

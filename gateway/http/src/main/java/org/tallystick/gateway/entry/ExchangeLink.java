@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +25,9 @@ import org.tallystick.client.RequestClient;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.IdleSessions;
+import org.tallystick.client.access.OutdatedSiteException;
 import org.tallystick.client.access.SessionLease;
+import org.tallystick.client.access.Takeovers;
 import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.ListedDirectoryDecoder;
@@ -37,6 +40,7 @@ import org.tallystick.codecs.types.TerminationReason;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.door.Credentials;
 import org.tallystick.gateway.door.RequestAuthenticator;
+import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.Party;
 
@@ -57,6 +61,7 @@ public final class ExchangeLink extends CommandLink implements RequestAuthentica
     private final Consumer<RuntimeException> onFailure;
     private final Consumer<String> log;
     private final SessionLease lease;
+    private final Takeovers takeovers;
     private final ExchangeConnection connection;
     private final IdleStrategy idle;
     private final Thread thread = new Thread(this::run, "gateway-link");
@@ -87,6 +92,7 @@ public final class ExchangeLink extends CommandLink implements RequestAuthentica
     private boolean hasEndedSessions;
     private volatile boolean isRunning = true;
     private volatile boolean isLost;
+    private volatile long clusterId;
     private volatile boolean isSweeping;
 
     /** Null while the first connection lasts. */
@@ -108,6 +114,7 @@ public final class ExchangeLink extends CommandLink implements RequestAuthentica
         this.trail = trail;
         this.onFailure = onFailure;
         idle = config.exchange().idleStrategy();
+        takeovers = config.exchange().takeovers();
         lease = config.exchange().leaseSession(SESSION_PREFIX);
         try {
             connection = config.exchange().connect(principal, new News());
@@ -146,6 +153,11 @@ public final class ExchangeLink extends CommandLink implements RequestAuthentica
         }
 
         @Override
+        public void onOutdatedSite(OutdatedSiteException refusal) {
+            log.accept(refusal.getMessage());
+        }
+
+        @Override
         public void onReconnected(long connectionId) {
             reconnectedNs = System.nanoTime();
             isLost = false;
@@ -170,6 +182,16 @@ public final class ExchangeLink extends CommandLink implements RequestAuthentica
         return isConnected() && (reconnectedNs == null || market.hasEventAfter(reconnectedNs));
     }
 
+    @Override
+    public String siteObstacle() {
+        return connection.siteObstacle();
+    }
+
+    @Override
+    public Map<Long, Long> takeover() {
+        return Map.of(clusterId, takeovers.id(clusterId));
+    }
+
     private void doubtHistory() {
         proofSeq = market.seq() + 1;
         historyCheck = null;
@@ -190,6 +212,9 @@ public final class ExchangeLink extends CommandLink implements RequestAuthentica
     /** All who ask while a barrier is under way share the next one: the present one may be older than their question. */
     @Override
     public CompletableFuture<Void> catchUp() {
+        if (connection.outdatedSite() != null) {
+            return refusal();
+        }
         CompletableFuture<Void> fresh = new CompletableFuture<>();
         CompletableFuture<Void> shared = nextBarrier.updateAndGet(next -> next == null || next.isDone() ? fresh : next);
         if (shared == fresh) {
@@ -280,9 +305,19 @@ public final class ExchangeLink extends CommandLink implements RequestAuthentica
 
     @Override
     CompletableFuture<PendingCommand.Receipt> send(PendingCommand command) {
+        if (connection.outdatedSite() != null) {
+            return refusal();
+        }
         return CompletableFuture.supplyAsync(() -> submit(command), this::post)
                 .thenCompose(Function.identity())
                 .thenCompose(receipt -> eventsOf(command, receipt).thenApply(seen -> receipt));
+    }
+
+    private static <T> CompletableFuture<T> refusal() {
+        return CompletableFuture.failedFuture(
+                new CompletionException(
+                        ApiException.unavailable(
+                                "the gateway reaches only an old site of the exchange, which a takeover has replaced; nothing was done")));
     }
 
     private CompletableFuture<PendingCommand.Receipt> submit(PendingCommand command) {
@@ -346,6 +381,7 @@ public final class ExchangeLink extends CommandLink implements RequestAuthentica
 
     /** To be called once the market is up to date. */
     public void beginSweeps() {
+        clusterId = market.clusterId();
         isSweeping = true;
     }
 

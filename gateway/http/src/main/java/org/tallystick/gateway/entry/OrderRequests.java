@@ -271,8 +271,10 @@ public record OrderRequests(CommandLink link, CommandTrail trail, MarketState ma
     }
 
     OwnTransaction outcome(Call call, PendingCommand.Receipt receipt) {
-        // The exchange could not read the message, so there is no transaction of the caller.
-        if (receipt.reason() == RejectReason.UNSUPPORTED_RULES) {
+        // The exchange has not read the order, so there is no transaction of the caller.
+        if (receipt.reason() == RejectReason.UNSUPPORTED_RULES
+                || receipt.reason() == RejectReason.SITE_CLOSED
+                || receipt.reason() == RejectReason.SITE_RETIRED) {
             throw Rejections.of(receipt.reason(), null, null, null);
         }
         try {

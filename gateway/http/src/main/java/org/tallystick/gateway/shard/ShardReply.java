@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
+import org.tallystick.gateway.http.TakeoverHeader;
 import org.tallystick.gateway.market.HistoryLoss;
 
 /**
@@ -49,7 +50,7 @@ record ShardReply(ShardSlot slot, Call call, Object answer, ApiException error) 
     void passHeaders(Call whole) {
         if (call != null) {
             call.response().getHeaders().stream()
-                    .filter(header -> !header.is(HistoryLoss.HEADER))
+                    .filter(header -> !header.is(HistoryLoss.HEADER) && !header.is(TakeoverHeader.NAME))
                     .forEach(whole.response().getHeaders()::put);
         }
     }

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -26,6 +28,7 @@ import org.tallystick.gateway.http.Route;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.http.Scope;
+import org.tallystick.gateway.http.TakeoverHeader;
 import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.socket.SocketHub;
 
@@ -96,7 +99,7 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
 
     /** {@return why no shard serves; null where one does} */
     public String obstacle() {
-        return directory.all.stream().anyMatch(ShardSlot::isServing)
+        return directory.all.stream().anyMatch(ShardSlot::isReady)
                 ? null
                 : directory.all.stream()
                         .map(slot -> "shard " + slot.number() + ": " + slot.reason())
@@ -131,6 +134,9 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
         @Override
         public CompletableFuture<Caller> admit(Call call) {
             call.response().getHeaders().put(HistoryLoss.HEADER, directory.historyMs());
+            Map<Long, Long> takeovers = new HashMap<>();
+            directory.all.forEach(slot -> takeovers.putAll(slot.takeover()));
+            TakeoverHeader.check(call, takeovers);
             return CompletableFuture.completedFuture(null);
         }
 

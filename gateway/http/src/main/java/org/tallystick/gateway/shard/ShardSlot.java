@@ -155,7 +155,22 @@ public final class ShardSlot {
 
     /** {@return why it is away} */
     public String reason() {
-        return served == null ? reason : SILENT;
+        return served == null ? reason : Objects.requireNonNullElse(siteObstacle(), SILENT);
+    }
+
+    /** A retired site serves queries, but is not ready. */
+    boolean isReady() {
+        return isServing() && siteObstacle() == null;
+    }
+
+    private String siteObstacle() {
+        ServedShard shard = served;
+        return shard == null ? null : shard.orders().link().siteObstacle();
+    }
+
+    Map<Long, Long> takeover() {
+        ServedShard shard = served;
+        return shard == null ? Map.of() : shard.entrance().takeover();
     }
 
     HistoryLoss loss() {

@@ -22,6 +22,7 @@ import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.OrdStatus;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
+import quickfix.Message;
 
 /**
  * A copy of a report, from a session or from a drop copy.
@@ -42,6 +43,9 @@ public final class ExchangeReport implements Outgoing {
 
     /** 0 where there is none. */
     private final int echoOffset;
+
+    /** Of a {@code BusinessMessageReject}: the request, if this connection has sent it. */
+    Message rejectedRequest;
 
     private ReportLabels labels;
     private FillSum fills;

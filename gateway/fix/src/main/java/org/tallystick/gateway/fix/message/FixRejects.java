@@ -58,7 +58,7 @@ public final class FixRejects {
         return switch (reason) {
             case BLOCKED, FROZEN, MONEY_HELD, NOT_AUTHORIZED, MISSING_ROLE, STALE_PRICE -> 0;
             case UNKNOWN_INSTRUMENT -> 1;
-            case NOT_ALLOWED_IN_PHASE, EXPIRED -> 2;
+            case NOT_ALLOWED_IN_PHASE, EXPIRED, SITE_CLOSED, SITE_RETIRED -> 2;
             case LIMIT_EXCEEDED, INSUFFICIENT_FUNDS, PRICE_COLLAR, BOUND_REACHED -> 3;
             case EXPIRY_IN_PAST -> 4;
             case UNKNOWN_ORDER -> 5;
@@ -83,6 +83,8 @@ public final class FixRejects {
                     LIMIT_EXCEEDED,
                     INSUFFICIENT_FUNDS,
                     PRICE_COLLAR,
+                    SITE_CLOSED,
+                    SITE_RETIRED,
                     STALE_PRICE -> 2;
             case DUPLICATE_CL_ORD_ID -> 6;
             default -> OTHER;
@@ -93,7 +95,7 @@ public final class FixRejects {
     public static int ofQuote(RejectReason reason) {
         return switch (reason) {
             case UNKNOWN_INSTRUMENT -> 1;
-            case NOT_ALLOWED_IN_PHASE, EXPIRED -> 2;
+            case NOT_ALLOWED_IN_PHASE, EXPIRED, SITE_CLOSED, SITE_RETIRED -> 2;
             case LIMIT_EXCEEDED, INSUFFICIENT_FUNDS, BOUND_REACHED -> 3;
             case QUOTE_CROSSED -> 7;
             case PRICE_MISSING, PRICE_NOT_POSITIVE, PRICE_OFF_TICK, PRICE_COLLAR -> 8;
@@ -108,7 +110,7 @@ public final class FixRejects {
             case UNKNOWN_ORDER, UNKNOWN_ACCOUNT -> 1;
             case UNKNOWN_INSTRUMENT -> 2;
             case UNKNOWN_TEMPLATE -> 3;
-            case HISTORY_LOST, WORK_PENDING -> 4;
+            case HISTORY_LOST, WORK_PENDING, SITE_CLOSED, SITE_RETIRED -> 4;
             case MISSING_FIELD -> 5;
             case NOT_AUTHORIZED, MISSING_ROLE -> 6;
             default -> 0;
@@ -131,13 +133,19 @@ public final class FixRejects {
      */
     public static FixBody of(
             Message request, RefusedRequestException refusal, RecentOrders recent, String execId, long nowMs) {
-        String type = FixFields.typeOf(request);
+
         String text = refusal.getMessage()
                 .substring(0, Math.min(MAX_TEXT_LENGTH, refusal.getMessage().length()));
+        return of(request, refusal.reason(), text, recent, execId, nowMs);
+    }
+
+    private static FixBody of(
+            Message request, RejectReason reason, String text, RecentOrders recent, String execId, long nowMs) {
+        String type = FixFields.typeOf(request);
         String id = echo(request, idTagOf(type));
         return switch (type) {
             case MsgType.ORDER_SINGLE ->
-                order(ExecType.REJECTED, execId, id, refusal.reason(), nowMs)
+                order(ExecType.REJECTED, execId, id, reason, nowMs)
                         .add(Account.FIELD, echo(request, Account.FIELD))
                         .add(FixFields.SYMBOL, echo(request, FixFields.SYMBOL))
                         .add(FixFields.SIDE, echo(request, FixFields.SIDE))
@@ -154,14 +162,38 @@ public final class FixRejects {
                                         ? FixValues.ABSENT
                                         : known.execution().orderId(),
                                 known == null ? OrdStatus.REJECTED : ExchangeReport.statusOf(known.execution()))
-                        .add(CxlRejReason.FIELD, ofChange(refusal.reason()))
+                        .add(CxlRejReason.FIELD, ofChange(reason))
                         .add(Text.FIELD, text);
             }
             case MsgType.ORDER_MASS_CANCEL_REQUEST ->
-                massCancel(id, FixFields.get(request, MassCancelRequestType.FIELD), refusal.reason(), text);
+                massCancel(id, FixFields.get(request, MassCancelRequestType.FIELD), reason, text);
             case MsgType.MARKET_DATA_REQUEST ->
-                marketData(id, refusal.reason() == RejectReason.UNKNOWN_INSTRUMENT ? "0" : null, text);
-            default -> of(type, FixFields.number(request.getHeader(), MsgSeqNum.FIELD), id, refusal.reason(), text);
+                marketData(id, reason == RejectReason.UNKNOWN_INSTRUMENT ? "0" : null, text);
+            default -> of(type, FixFields.number(request.getHeader(), MsgSeqNum.FIELD), id, reason, text);
+        };
+    }
+
+    /**
+     * The response of a closed or retired site, whose report has only the request's type and id.
+     * The rest is unknown if another connection has sent it.
+     */
+    static FixBody ofSite(ExchangeReport report, RejectReason reason, RecentOrders recent, String execId) {
+        String type = String.valueOf((char) report.echo().requestKind());
+        String id = report.echo().requestText();
+        if (report.rejectedRequest != null) {
+            return of(report.rejectedRequest, reason, text(reason), recent, execId, report.timeMs());
+        }
+        return switch (type) {
+            case MsgType.ORDER_SINGLE ->
+                order(ExecType.REJECTED, execId, id, reason, report.timeMs())
+                        .add(FixFields.SYMBOL, FixFields.NO_SYMBOL)
+                        .add(FixFields.SIDE, UNDISCLOSED)
+                        .add(Text.FIELD, text(reason));
+            case MsgType.ORDER_CANCEL_REQUEST, MsgType.ORDER_CANCEL_REPLACE_REQUEST ->
+                change(type, id, FixFields.NONE, FixValues.ABSENT, OrdStatus.REJECTED)
+                        .add(CxlRejReason.FIELD, ofChange(reason))
+                        .add(Text.FIELD, text(reason));
+            default -> of(type, report.echo().requestNumber(), id, reason, text(reason));
         };
     }
 

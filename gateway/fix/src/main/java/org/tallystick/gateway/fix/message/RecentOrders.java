@@ -1,15 +1,19 @@
 package org.tallystick.gateway.fix.message;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.RequestEchoDecoder;
 import org.tallystick.codecs.types.ExecType;
 import quickfix.FieldMap;
+import quickfix.Message;
 import quickfix.field.MsgType;
 
 /** The last report of each order, and the requests of mass cancels, among the reports that a session still keeps. */
@@ -19,6 +23,11 @@ public final class RecentOrders {
 
     /** By the MsgSeqNum(34) of the request. A long mass cancel ends without an echo of its ClOrdID(11). */
     private final NavigableMap<Long, String> massCancels = new TreeMap<>();
+
+    /** Orders, cancels and replaces in flight, which the session's window limits. */
+    private final Deque<Sent> unanswered = new ArrayDeque<>();
+
+    private record Sent(long clientSeq, Message request) {}
 
     /** An order without a text id goes by its number. */
     static String clOrdIdOf(ExecutionReportDecoder order) {
@@ -49,8 +58,29 @@ public final class RecentOrders {
             report.orderState(find(report.orderId()));
         }
         RequestEchoDecoder echo = report.echo();
+        if (echo != null) {
+            onResponse(report);
+        }
         if (echo != null && echo.requestKind() == MsgType.ORDER_MASS_CANCEL_REQUEST.charAt(0)) {
             addMassCancel(echo.requestNumber(), echo.requestText());
+        }
+    }
+
+    /** Keeps a request until its response. Returns the result of sending it. */
+    public long onSent(Message request, long clientSeq) {
+        if (clientSeq > 0) {
+            unanswered.add(new Sent(clientSeq, request));
+        }
+        return clientSeq;
+    }
+
+    private void onResponse(ExchangeReport report) {
+        long clientSeq = report.header().clientSeq();
+        while (!unanswered.isEmpty() && unanswered.peek().clientSeq <= clientSeq) {
+            Sent sent = unanswered.remove();
+            if (sent.clientSeq == clientSeq && report.templateId() == BusinessMessageRejectDecoder.TEMPLATE_ID) {
+                report.rejectedRequest = sent.request;
+            }
         }
     }
 

@@ -112,6 +112,9 @@ public final class ReportWriter {
             case BusinessMessageRejectDecoder.TEMPLATE_ID -> {
                 RejectReason reason =
                         report.as(new BusinessMessageRejectDecoder()).reason();
+                if (echo != null && (reason == RejectReason.SITE_CLOSED || reason == RejectReason.SITE_RETIRED)) {
+                    yield FixRejects.ofSite(report, reason, recent, eventId(report.eventSeq()));
+                }
                 yield echo == null
                         ? null
                         : FixRejects.of(cause, echo.requestNumber(), id, reason, FixRejects.text(reason));

@@ -99,6 +99,7 @@ public final class DropCopyReaders implements AutoCloseable {
             try {
                 if (feed == null) {
                     feed = ReportCollector.open(
+                            new MarketFeed().takeovers(exchange.takeovers()),
                             exchange.eventStreamConfig(),
                             participantId,
                             ExchangeReport.eventSeqOf(position),

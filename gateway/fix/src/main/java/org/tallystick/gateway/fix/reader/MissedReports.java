@@ -111,8 +111,8 @@ public final class MissedReports {
         long lastSeq = ExchangeReport.eventSeqOf(gaps.get(gaps.size() - 1).to - 1);
         Consumer<ExchangeReport> taker = report -> take(report, left);
         try (MarketFeed feed = fromSeq == WHOLE_STREAM
-                ? ReportCollector.connect(new MarketFeed(), views.config(), participantId, taker)
-                : ReportCollector.open(views.config(), participantId, fromSeq, taker)) {
+                ? ReportCollector.connect(views.newFeed(), views.config(), participantId, taker)
+                : ReportCollector.open(views.newFeed(), views.config(), participantId, fromSeq, taker)) {
             // The first side of a trade may be delivered a poll before the second.
             views.await(feed, () -> feed.seq() > lastSeq || feed.isCaughtUp() && feed.seq() == lastSeq, deadlineNs);
         }

@@ -58,7 +58,7 @@ public final class OrderFills implements DropCopyListener {
         String problem = "the history lacks the order's first fills";
         long deadlineNs = ParticipantViews.deadlineNs();
         if (views.config().feeds().isEmpty()) {
-            MarketFeed history = new MarketFeed();
+            MarketFeed history = views.newFeed();
             history.dropCopy().subscribe(participantId, this);
             try (MarketFeed feed = history.connect(views.config())) {
                 views.await(feed, () -> orders.isEmpty() || feed.isCaughtUp() && feed.seq() >= includedSeq, deadlineNs);

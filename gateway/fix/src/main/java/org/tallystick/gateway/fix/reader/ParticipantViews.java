@@ -86,6 +86,7 @@ public final class ParticipantViews implements AutoCloseable {
             (orderId > 0 ? OrderHistory.byId(orderId) : OrderHistory.byText(clOrdId))
                     .participant(participantId)
                     .including(includedSeq)
+                    .takeovers(exchange.takeovers())
                     .read(config(), (id, report) -> {
                         last.clear();
                         last.add(ExchangeReport.ofDropCopy(report, 0));
@@ -119,8 +120,8 @@ public final class ParticipantViews implements AutoCloseable {
     /** A feed that is not connected yet. Without a feed process, it reads the event stream from its beginning. */
     MarketFeed history(int participantId, long fromSeq) {
         return config().feeds().isEmpty()
-                ? new MarketFeed()
-                : new MarketFeed().viewOf(participantId).startAt(fromSeq);
+                ? newFeed()
+                : newFeed().viewOf(participantId).startAt(fromSeq);
     }
 
     /** The positions of a participant's accounts, after an event or later. Without a feed process, those of all accounts. */
@@ -128,7 +129,7 @@ public final class ParticipantViews implements AutoCloseable {
         if (config().feeds().isEmpty()) {
             return allPositions(includedSeq);
         }
-        try (MarketFeed feed = new MarketFeed().viewOf(participantId).connect(config())) {
+        try (MarketFeed feed = newFeed().viewOf(participantId).connect(config())) {
             await(feed, () -> feed.isCaughtUp() && feed.seq() >= includedSeq, deadlineNs());
             return holdings(feed);
         }
@@ -136,7 +137,7 @@ public final class ParticipantViews implements AutoCloseable {
 
     /** Reads on from where the last call stopped, so that only the first one costs more on an old exchange. */
     private synchronized List<Holding> allPositions(long includedSeq) {
-        try (MarketFeed feed = wholeMarket.connect(config())) {
+        try (MarketFeed feed = wholeMarket.takeovers(exchange.takeovers()).connect(config())) {
             await(feed, () -> feed.isCaughtUp() && feed.seq() >= includedSeq, deadlineNs());
             return holdings(feed);
         }
@@ -156,6 +157,10 @@ public final class ParticipantViews implements AutoCloseable {
                                             cleared.quote().id())));
         }
         return holdings;
+    }
+
+    MarketFeed newFeed() {
+        return new MarketFeed().takeovers(exchange.takeovers());
     }
 
     EventStreamConfig config() {

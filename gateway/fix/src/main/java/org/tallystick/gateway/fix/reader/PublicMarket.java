@@ -99,7 +99,10 @@ public final class PublicMarket implements AutoCloseable {
 
     private void connect() {
         Changes changes = new Changes();
-        feed = new MarketFeed().subscribe(changes).connect(exchange.publicFeedConfig());
+        feed = new MarketFeed()
+                .takeovers(exchange.takeovers())
+                .subscribe(changes)
+                .connect(exchange.publicFeedConfig());
         feed.ledger().subscribe(changes);
     }
 

@@ -17,11 +17,16 @@ import org.tallystick.gateway.fix.message.ReportLabels;
 /** Turns what a participant's view delivers into copies of the reports. */
 record ReportCollector(MarketFeed feed, Consumer<ExchangeReport> taker) implements DropCopyListener {
     /** Connects a new view that delivers the reports from an event on. */
-    static MarketFeed open(EventStreamConfig config, int participantId, long fromSeq, Consumer<ExchangeReport> taker) {
+    static MarketFeed open(
+            MarketFeed feed,
+            EventStreamConfig config,
+            int participantId,
+            long fromSeq,
+            Consumer<ExchangeReport> taker) {
         if (config.feeds().isEmpty()) {
             throw new IllegalStateException("the gateway knows no feed process");
         }
-        return connect(new MarketFeed().viewOf(participantId).startAt(fromSeq), config, participantId, taker);
+        return connect(feed.viewOf(participantId).startAt(fromSeq), config, participantId, taker);
     }
 
     /** The same with any feed. One without a view reads the event stream from its beginning. */

@@ -121,8 +121,10 @@ final class FixRequests {
                         request,
                         command(
                                 NewOrderExtendedDecoder.TEMPLATE_ID,
-                                () -> commands.newOrder(
-                                        request, details.routes().nextClOrdId())));
+                                () -> recent.onSent(
+                                        request,
+                                        commands.newOrder(
+                                                request, details.routes().nextClOrdId()))));
             case MsgType.ORDER_LIST ->
                 once(
                         request,
@@ -131,11 +133,17 @@ final class FixRequests {
                                 NewOrderPairDecoder.TEMPLATE_ID,
                                 () -> commands.newList(request, details.routes().nextClOrdId())));
             case MsgType.ORDER_CANCEL_REQUEST ->
-                cancel(request, command(OrderCancelRequestDecoder.TEMPLATE_ID, () -> commands.cancel(request)));
+                cancel(
+                        request,
+                        command(
+                                OrderCancelRequestDecoder.TEMPLATE_ID,
+                                () -> recent.onSent(request, commands.cancel(request))));
             case MsgType.ORDER_CANCEL_REPLACE_REQUEST ->
                 afterOrder(
                         request,
-                        command(OrderCancelReplaceRequestDecoder.TEMPLATE_ID, () -> commands.replace(request)));
+                        command(
+                                OrderCancelReplaceRequestDecoder.TEMPLATE_ID,
+                                () -> recent.onSent(request, commands.replace(request))));
             case MsgType.ORDER_STATUS_REQUEST -> status(request);
             case MsgType.ORDER_MASS_CANCEL_REQUEST ->
                 command(MassCancelRequestDecoder.TEMPLATE_ID, () -> commands.massCancel(request));
