@@ -33,8 +33,8 @@ import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.NegotiationResponseDecoder;
 import org.tallystick.codecs.entry.OpenRequestEncoder;
 import org.tallystick.codecs.entry.RulesUpgradeEncoder;
-import org.tallystick.codecs.internal.StatedSite;
 import org.tallystick.codecs.keys.Handshake;
+import org.tallystick.codecs.keys.StatedSite;
 import org.tallystick.codecs.types.RejectReason;
 
 /**

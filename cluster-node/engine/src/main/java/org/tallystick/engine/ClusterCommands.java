@@ -35,6 +35,7 @@ final class ClusterCommands {
         connections = parts.connections();
         venue = capacities.venue();
         site = new SiteChanges(parts, venue);
+        // Sessions know no market, which has the state of the site.
         parts.replies().state(site::stated);
     }
 

@@ -3,7 +3,7 @@ package org.tallystick.engine;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.entry.OpenRequestDecoder;
 import org.tallystick.codecs.entry.RetirementDecoder;
-import org.tallystick.codecs.internal.StatedSite;
+import org.tallystick.codecs.keys.StatedSite;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.SiteState;
 

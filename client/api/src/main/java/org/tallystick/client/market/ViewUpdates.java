@@ -30,7 +30,7 @@ import org.tallystick.codecs.feed.OwnTransactionDecoder;
 import org.tallystick.codecs.feed.PublicBustDecoder;
 import org.tallystick.codecs.feed.PublicTradeDecoder;
 import org.tallystick.codecs.feed.RecentTradeDecoder;
-import org.tallystick.codecs.internal.StatedSite;
+import org.tallystick.codecs.keys.StatedSite;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.AggressorSide;

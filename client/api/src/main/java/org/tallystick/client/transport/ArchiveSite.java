@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.tallystick.client.access.OutdatedSiteException;
 import org.tallystick.client.access.Takeovers;
 import org.tallystick.codecs.InternalApi;
-import org.tallystick.codecs.internal.StatedSite;
+import org.tallystick.codecs.keys.StatedSite;
 
 /** Asks a node's archive for its site, so that a reader takes no event from an old one. */
 @InternalApi

@@ -11,10 +11,10 @@ import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.OutdatedSiteException;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.MessageLimits;
-import org.tallystick.codecs.internal.StatedSite;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.keys.Handshake.Challenge;
 import org.tallystick.codecs.keys.KeyPrincipal;
+import org.tallystick.codecs.keys.StatedSite;
 import org.tallystick.codecs.types.RejectReason;
 
 /** What a client shows in one attempt to connect: a key, which it then proves, or with null a name alone. */

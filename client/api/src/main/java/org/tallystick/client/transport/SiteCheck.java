@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.tallystick.client.access.OutdatedSiteException;
 import org.tallystick.client.access.Takeovers;
 import org.tallystick.codecs.InternalApi;
-import org.tallystick.codecs.internal.StatedSite;
+import org.tallystick.codecs.keys.StatedSite;
 
 /** Holds the sites that one connection or reader reaches against the takeovers that its client has seen. Any thread may ask it why. */
 @InternalApi

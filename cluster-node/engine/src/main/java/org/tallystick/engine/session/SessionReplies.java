@@ -24,7 +24,7 @@ import org.tallystick.codecs.entry.RetransmitRejectEncoder;
 import org.tallystick.codecs.entry.RulesUpgradeEncoder;
 import org.tallystick.codecs.entry.SequenceEncoder;
 import org.tallystick.codecs.entry.TerminateEncoder;
-import org.tallystick.codecs.internal.StatedSite;
+import org.tallystick.codecs.keys.StatedSite;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.codecs.types.TerminationReason;

@@ -23,7 +23,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.tallystick.codecs.internal.StatedSite;
+import org.tallystick.codecs.keys.StatedSite;
 import org.tallystick.node.internal.AgentThreads;
 import org.tallystick.node.internal.ArchiveInternals;
 import org.tallystick.node.storage.LogPurge;

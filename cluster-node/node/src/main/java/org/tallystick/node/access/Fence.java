@@ -7,7 +7,7 @@ import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.RetirementEncoder;
-import org.tallystick.codecs.internal.StatedSite;
+import org.tallystick.codecs.keys.StatedSite;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.engine.ExchangeEngine;

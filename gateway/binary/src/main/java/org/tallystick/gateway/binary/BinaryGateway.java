@@ -21,7 +21,7 @@ import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.tallystick.client.transport.SiteCheck;
 import org.tallystick.codecs.internal.Pulse;
-import org.tallystick.codecs.internal.StatedSite;
+import org.tallystick.codecs.keys.StatedSite;
 import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.Worker;

@@ -19,7 +19,7 @@ import org.tallystick.codecs.events.HashReportedDecoder;
 import org.tallystick.codecs.events.KeyRevokedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
-import org.tallystick.codecs.internal.StatedSite;
+import org.tallystick.codecs.keys.StatedSite;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.gateway.common.KeyLookup;
 import org.tallystick.gateway.common.Turns;
