@@ -270,7 +270,9 @@ final class BackupMergeTest {
                 disk.losePower(random);
                 merge(new CrashingDisk(), finalBytes, false);
                 switch (random.nextBoolean() ? recipe++ % 3 : -1) {
-                    case 0 -> listed = files(to().resolve("manifests"));
+                    case 0 -> {
+                        listed = files(to().resolve("manifests"));
+                    }
                     case 1 -> copy(to().resolve("data"), files(to().resolve("data")), copy.resolve("data"));
                     case 2 -> {
                         copy(to().resolve("manifests"), listed, copy.resolve("manifests"));

@@ -57,7 +57,9 @@ final class SiteRulesTest {
 
     @Test
     void shouldBookLostPaymentsThoughPricesAreStale() {
-        Scenario day = new Scenario(ClockMode.LOG).open(genesis -> genesis.rulesVersion = 5);
+        Scenario day = new Scenario(ClockMode.LOG).open(genesis -> {
+            genesis.rulesVersion = 5;
+        });
         List<ClearingTerms.Tier> tiers = List.of(new ClearingTerms.Tier(0, 100_000, 50_000));
         ScenarioClient operator = day.client(Scenario.OPERATOR, "desk");
         operator.defineParticipant(2, "ANN", 1);

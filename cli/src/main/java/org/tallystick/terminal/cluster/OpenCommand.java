@@ -43,6 +43,7 @@ final class OpenCommand extends OperatorCall {
     /** As of the first answer; negative if it was open. */
     private long restoredOrders;
 
+    @SuppressWarnings("PMD.SingularField") // Each answer moves it while the request is repeated.
     private long heardNs;
 
     @Override

@@ -27,7 +27,9 @@ public final class SlowCheck<T> {
         if (running.isDone() && System.nanoTime() - beganNs >= FRESH_NS) {
             beganNs = System.nanoTime();
             running = CompletableFuture.runAsync(
-                    () -> last = check.get(),
+                    () -> {
+                        last = check.get();
+                    },
                     task -> Daemons.named("probe").newThread(task).start());
             running.copy()
                     .completeOnTimeout(null, WAIT_MS, TimeUnit.MILLISECONDS)

@@ -52,9 +52,9 @@ class HandoverTest {
         cluster.runFor(SHORTEST_WAIT_TICKS / 2);
         await(() -> {
             // A slow disk keeps the hold from ending within its first tick.
-            preferred()
-                    .forEach(member ->
-                            member.diskHeldUntil = cluster.network.now + (cluster.network.now % 7 == 0 ? 0 : 2));
+            preferred().forEach(member -> {
+                member.diskHeldUntil = cluster.network.now + (cluster.network.now % 7 == 0 ? 0 : 2);
+            });
             return leader.isHolding();
         });
         preferred().forEach(member -> member.kill(FOREVER));
@@ -134,7 +134,9 @@ class HandoverTest {
     @Test
     void shouldWaitForASiteThatLags() {
         startElsewhere(1, Sites.AGREED);
-        preferred().forEach(member -> member.diskHeldUntil = FOREVER);
+        preferred().forEach(member -> {
+            member.diskHeldUntil = FOREVER;
+        });
 
         assertLeaderStays();
         cluster.heal();

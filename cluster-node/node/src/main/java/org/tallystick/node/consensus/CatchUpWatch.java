@@ -16,7 +16,13 @@ public final class CatchUpWatch {
     /** {@code throttle} takes the bytes of log a second, or 0 for no limit, on the consensus module's thread. */
     public CatchUpWatch(int logTermLength, long heartbeatTimeoutNs, NodeLog log, LongConsumer throttle) {
         meter = new CatchUpMeter(heartbeatTimeoutNs, log::info, log::warn);
-        intake = new IntakeLimit(logTermLength, heartbeatTimeoutNs, throttle.andThen(rate -> limit = rate), log::warn);
+        intake = new IntakeLimit(
+                logTermLength,
+                heartbeatTimeoutNs,
+                throttle.andThen(rate -> {
+                    limit = rate;
+                }),
+                log::warn);
     }
 
     /** For the node's thread. The service's timer would not do, because it stops with a catch-up that stalls. */

@@ -14,7 +14,13 @@ class IntakeLimitTest {
     private static final int STEPS = 10;
 
     private long limit;
-    private final IntakeLimit intake = new IntakeLimit(16 << 20, SECOND_NS, rate -> limit = rate, line -> {});
+    private final IntakeLimit intake = new IntakeLimit(
+            16 << 20,
+            SECOND_NS,
+            rate -> {
+                limit = rate;
+            },
+            line -> {});
     private long nowNs;
     private long recorded = MB;
     private long committed = 100 * MB;
