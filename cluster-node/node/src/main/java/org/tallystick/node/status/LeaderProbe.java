@@ -32,7 +32,7 @@ public final class LeaderProbe {
 
     /** False if no member has ever been reached, because a firewall may close their TCP port to this machine. */
     public boolean isLeaderMissing() {
-        for (int i = 0; i < members.size(); i++) {
+        for (int left = members.size(); left > 0; left--) {
             if (mayTakePart(members.get(first))) {
                 return false;
             }
