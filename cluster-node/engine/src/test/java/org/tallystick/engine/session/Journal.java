@@ -41,6 +41,9 @@ final class Journal implements EgressSink, SessionEvents, SessionOrders {
         // The decoder prints a field that the message lacks as its null value.
         String present = fields.replace("|maxBundleCount=" + EstablishmentAckDecoder.maxBundleCountNullValue(), "")
                 .replace("|maxRowCount=" + EstablishmentAckDecoder.maxRowCountNullValue(), "")
+                .replace("|clusterId=" + NegotiationResponseDecoder.clusterIdNullValue(), "")
+                .replace("|takeoverId=" + NegotiationResponseDecoder.takeoverIdNullValue(), "")
+                .replace("|retired=" + NegotiationResponseDecoder.retiredNullValue(), "")
                 .replace("|restores=[]", "");
         lines.add("reply " + connectionId + " " + message + " " + present.replace('|', ' '));
     }
