@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
@@ -52,6 +53,9 @@ public final class ClusterRestore {
 
     private final SortedMap<String, String> settings;
     private final Map<String, byte[]> keys = new TreeMap<>();
+
+    /** Those that the backup's cluster knew, for a takeover. An earlier attempt may have created others. */
+    private final List<SigningKey> oldKeys = new ArrayList<>();
 
     /** @param isInShards whether the directory above is known to be that of its shards */
     public ClusterRestore(RestorePlan plan, Path cluster, boolean isInShards) throws IOException {
@@ -121,13 +125,7 @@ public final class ClusterRestore {
             }
         }
         findKeys(keptKeys);
-        plan.takeover.check(
-                nodeFolders(),
-                List.of(),
-                Stream.of(KeptKeys.NODES_KEY, LocalCluster.DEVELOPMENT_KEY)
-                        .filter(name -> plan.options.takesOver && keys.containsKey(name))
-                        .map(name -> SigningKey.parse(new String(keys.get(name), StandardCharsets.US_ASCII)))
-                        .toList());
+        plan.takeover.check(nodeFolders(), List.of(), oldKeys);
         if (settings.isEmpty()) {
             chooseSettings(wanted);
         } else {
@@ -184,6 +182,7 @@ public final class ClusterRestore {
     private void findKeys(Path kept) throws IOException {
         if (kept != null) {
             keys.putAll(KeptKeys.of(kept, plan));
+            oldKeys.addAll(signingKeys());
             for (Map.Entry<String, byte[]> key : keys.entrySet()) {
                 Path file = folder.resolve(key.getKey());
                 if (Files.exists(file) && !Arrays.equals(Files.readAllBytes(file), key.getValue())) {
@@ -193,10 +192,22 @@ public final class ClusterRestore {
             }
         }
         takeKeysInPlace();
+        List<SigningKey> inPlace = signingKeys();
+        if (inPlace.stream()
+                .anyMatch(key -> saved.bootstrapKeys.contains(key.publicKey().hex()))) {
+            oldKeys.addAll(inPlace);
+        }
         if (!keys.containsKey(LocalCluster.DEVELOPMENT_KEY)) {
             plan.notes.add("keys: " + root.resolve(LocalCluster.DEVELOPMENT_KEY)
                     + " is new, and administers the exchange. Registered keys and API tokens still work");
         }
+    }
+
+    private List<SigningKey> signingKeys() {
+        return Stream.of(KeptKeys.NODES_KEY, LocalCluster.DEVELOPMENT_KEY)
+                .filter(name -> plan.options.takesOver && keys.containsKey(name))
+                .map(name -> SigningKey.parse(new String(keys.get(name), StandardCharsets.US_ASCII)))
+                .toList();
     }
 
     /** All shards share these two. */

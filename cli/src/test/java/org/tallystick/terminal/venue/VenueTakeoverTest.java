@@ -119,7 +119,9 @@ final class VenueTakeoverTest {
         ask(OLD, "money deposit USD ALICE 1").done();
         kill(OLD);
 
-        tally(restore(NEW, "offsite") + " --take-over --set backup=off").done();
+        String takeover = restore(NEW, "offsite") + " --take-over --set backup=off";
+        tally(takeover.replace(" --keys @/old/keys", "")).fails(0, "CANNOT BE FENCED");
+        tally(takeover).done();
         tally("venue up --dir @/new").done();
         tally("venue open --dir @/new").done();
         ask(NEW, WITHDRAW).done();

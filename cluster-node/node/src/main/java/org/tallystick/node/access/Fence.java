@@ -34,7 +34,7 @@ public final class Fence {
 
     private int firings;
 
-    /** What a node makes of a mark. */
+    /** What a node makes of a mark, the most decisive first. */
     public enum Verdict {
         RETIRED("it is retired"),
         ACCEPTED("it takes no more commands, and its leader will log the retirement"),

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeConfig;
@@ -126,7 +129,7 @@ public final class TakeoverWatch implements AutoCloseable {
                 mark.oldMembers().stream()
                         .filter(called::add)
                         .filter(old -> !config.members().contains(old))
-                        .forEach(old -> keepCalling(old, mark));
+                        .forEach(this::keepCalling);
             }
         });
     }
@@ -191,14 +194,21 @@ public final class TakeoverWatch implements AutoCloseable {
         }
     }
 
-    private void keepCalling(Member old, TakeoverMark mark) {
+    private void keepCalling(Member old) {
         AtomicReference<String> last = new AtomicReference<>();
         repeat("call", () -> {
-            if (!fence.isOwn(mark) || !ofNode.containsValue(mark) && !ofBackup.containsValue(mark)) {
+            // A takeover that was repeated with more keys has several marks.
+            List<TakeoverMark> own = Stream.concat(ofNode.values().stream(), ofBackup.values().stream())
+                    .filter(fence::isOwn)
+                    .distinct()
+                    .toList();
+            if (own.isEmpty()) {
                 called.remove(old);
                 return 0;
             }
-            Optional<Fence.Verdict> verdict = RemoteCluster.present(old, mark);
+            Optional<Fence.Verdict> verdict = own.stream()
+                    .flatMap(each -> RemoteCluster.present(old, each).stream())
+                    .min(Comparator.naturalOrder());
             String answer = verdict.map(given -> given.text)
                     .orElse("no answer. It is not fenced unless it was before, and this node keeps calling");
             if (!answer.equals(last.getAndSet(answer)) && !isClosed) {
