@@ -58,7 +58,9 @@ private:
     static constexpr std::size_t blockLengthOf([[maybe_unused]] unsigned version) {
         constexpr int id = Codec::SBE_SCHEMA_ID * 1000 + Codec::SBE_TEMPLATE_ID;
         std::array<std::size_t, SCHEMA_VERSION + 1> addedAt{};
-        if constexpr (id == 710'003) {
+        if constexpr (id == 710'002) {
+            addedAt[4] = Codec::clusterIdEncodingOffset();
+        } else if constexpr (id == 710'003) {
             addedAt[3] = Codec::lastAttachIdEncodingOffset();
         } else if constexpr (id == 710'005) {
             addedAt[2] = Codec::maxBundleCountEncodingOffset();

@@ -44,7 +44,6 @@ public final class Takeovers implements Part {
     private final List<Action> attempts;
     private final List<LostWork> lostWork = List.of(new LostWork(), new LostWork());
     private final List<ClosedSite> watches;
-    private final Set<Shard> backedUpClosed = new HashSet<>();
 
     /** The references of the withdrawals that the bank has paid. */
     private final Set<Long> paid = new HashSet<>();
@@ -84,11 +83,13 @@ public final class Takeovers implements Part {
                 new Action("take-over", Action.Rate.YEARLY, this::play),
                 new Action("OpenRequest", Action.Rate.YEARLY, (shard, dice) -> {
                     long orders = shard.exchange().openOrders();
-                    sendAs(shard, Venue.OPERATOR, openRequest());
+                    // Orders that are due expire when the connection closes.
+                    long connection = send(shard, Venue.OPERATOR, openRequest());
                     Violation.require(
                             shard.site() == SiteState.OPEN && shard.exchange().openOrders() == orders,
                             "opening an open site changes nothing",
                             shard::toString);
+                    shard.disconnect(connection);
                 }),
                 new Action("Retirement", Action.Rate.YEARLY, Takeovers::sendBadRetirement));
     }
@@ -116,8 +117,8 @@ public final class Takeovers implements Part {
             }
             bringBack(loss, dice);
         }
-        // No later step may restore a closed site, because no other step opens one.
-        shards.stream().filter(backedUpClosed::remove).forEach(Shard::backUp);
+        // No later step may restore a closed site, which none opens, or the old one, which the clients now refuse.
+        shards.forEach(Shard::backUp);
     }
 
     private Loss takeOver(Shard shard, Dice dice) {
@@ -155,7 +156,7 @@ public final class Takeovers implements Part {
                     shard.takeSnapshot();
                 }
                 shard.backUp();
-                backedUpClosed.add(shard);
+
                 nodes.restore(shard, dice, fault.equals("plain restore") ? Generations.PLAIN_RESTORE : newId());
             }
         }
@@ -312,8 +313,13 @@ public final class Takeovers implements Part {
     }
 
     private static void sendAs(Shard shard, String principal, MessageEncoderFlyweight message) {
+        shard.disconnect(send(shard, principal, message));
+    }
+
+    /** Returns its connection, which stays open. */
+    private static long send(Shard shard, String principal, MessageEncoderFlyweight message) {
         long id = shard.connect(principal.getBytes(StandardCharsets.US_ASCII), reply -> {});
         shard.send(id, Shard.copy(message.buffer(), 0, message.limit()));
-        shard.disconnect(id);
+        return id;
     }
 }

@@ -39,6 +39,7 @@ public final class Takeovers {
     private Consumer<String> warnings;
 
     /** Has seen none. */
+    @SuppressWarnings("PMD.UnnecessaryConstructor") // Javadoc needs one to document.
     public Takeovers() {
         // Its clients fill it.
     }
