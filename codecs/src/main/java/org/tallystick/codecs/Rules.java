@@ -10,6 +10,8 @@ public record Rules(int version) {
     /** The rules of a new exchange. */
     public static final Rules NEWEST = new Rules(MessageLimits.MAX_RULES_VERSION);
 
+    private static final int NEWEST_SCHEMA_VERSION = 4;
+
     /** What a version changed. */
     public enum Feature {
         /** Stops, icebergs, pegs, expiry times, flags, links, text ids, and orders for one auction. */
@@ -64,7 +66,15 @@ public record Rules(int version) {
         /** A bust and an operator's reference price replace the last trade price for auctions and stops. */
         CURRENT_PRICES(5),
         /** An order that is marked {@code mmp} or {@code keepOnDisconnect} may travel as a row. */
-        MARKED_ROWS(5);
+        MARKED_ROWS(5),
+        /** Only what can trade sets an auction price, and cancels wait for an uncross in parts. */
+        FIRM_AUCTIONS(6),
+        /** Neither an iceberg's slices nor an order beyond a price band keeps an aggressor from the orders behind. */
+        OPEN_BOOKS(6),
+        /** A lock is as large as the risk, and the price guard passes ordinary final prices and funding rates. */
+        MEASURED_GUARDS(6),
+        /** Index prices keep the mark price of scheduled funding live, and move an operator's reference price along. */
+        LIVE_PRICES(6);
 
         private final int since;
 
@@ -83,8 +93,8 @@ public record Rules(int version) {
         return version >= MessageLimits.MIN_RULES_VERSION && version <= MessageLimits.MAX_RULES_VERSION;
     }
 
-    /** The newest version of the SBE schemas that these rules accept. Each version of the rules brought one. */
+    /** The newest version of the SBE schemas that these rules accept. Versions 1 to 5 of the rules each brought one. */
     public int schemaVersion() {
-        return version - 1;
+        return Math.min(version - 1, NEWEST_SCHEMA_VERSION);
     }
 }
