@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="org.tallystick.codecs.snapshot" id="712" version="4" semanticVersion="0.5"
+                   package="org.tallystick.codecs.snapshot" id="712" version="5" semanticVersion="0.6"
                    description="The complete state of the engine, in canonical order" byteOrder="littleEndian">
     <xi:include href="common-types.xml"/>
     <types>
@@ -544,6 +544,19 @@
         <field name="instrumentId" id="1" type="Id"/>
         <field name="nextPhase" id="6604" type="TradingPhase" presence="optional" description="The phase that follows it"/>
         <field name="phaseReason" id="6605" type="PhaseReason" presence="optional"/>
+    </sbe:message>
+    <sbe:message name="UncrossSlicesRecord" id="100" sinceVersion="5" description="Follows the UncrossRecord of an uncross that still trades icebergs slice by slice">
+        <field name="slices" id="6606" type="Count" description="How many more it may refresh"/>
+        <field name="instrumentId" id="1" type="Id"/>
+    </sbe:message>
+    <sbe:message name="WaitingChangeRecord" id="101" sinceVersion="5" description="What waits for the end of an uncross to change an order; after the UncrossRecord, oldest first">
+        <field name="orderId" id="37" type="OrderId"/>
+        <field name="reducedQty" id="6607" type="Count" description="The sum of the reduces that wait"/>
+        <field name="cancelReason" id="6608" type="CancelReason" presence="optional" description="Of the first cancel that waits"/>
+        <field name="followsPosition" id="6609" type="uint8" description="1 if the order has yet to follow its position"/>
+    </sbe:message>
+    <sbe:message name="GivenMarkRecord" id="102" sinceVersion="5" description="A derivative whose mark price was given since its last index price; in order of instrument id">
+        <field name="instrumentId" id="1" type="Id"/>
     </sbe:message>
     <sbe:message name="DeferredTrailRecord" id="95" sinceVersion="4" description="A trailing stop that has yet to follow a trade; by instrument id, then order id">
         <field name="orderId" id="37" type="OrderId"/>
