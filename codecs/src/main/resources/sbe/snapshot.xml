@@ -555,7 +555,7 @@
         <field name="cancelReason" id="6608" type="CancelReason" presence="optional" description="Of the first cancel that waits"/>
         <field name="followsPosition" id="6609" type="uint8" description="1 if the order has yet to follow its position"/>
     </sbe:message>
-    <sbe:message name="GivenMarkRecord" id="102" sinceVersion="5" description="A derivative whose mark price was given since its last index price; in order of instrument id">
+    <sbe:message name="GivenMarkRecord" id="102" sinceVersion="5" description="A derivative whose mark price was given since its last index price; after its SafeguardsRecord">
         <field name="instrumentId" id="1" type="Id"/>
     </sbe:message>
     <sbe:message name="DeferredTrailRecord" id="95" sinceVersion="4" description="A trailing stop that has yet to follow a trade; by instrument id, then order id">

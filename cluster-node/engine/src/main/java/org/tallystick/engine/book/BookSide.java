@@ -52,6 +52,11 @@ public final class BookSide {
         return (levels.rank(level) ^ flip) * tickSize;
     }
 
+    /** The open quantity of a level, or 2^63 - 1 where it is more. */
+    public long quantity(int level) {
+        return levels.quantity(level);
+    }
+
     long bestUnpeggedPrice() {
         if (best != Levels.NONE && levels.hasUnpegged(best)) {
             return bestPrice();

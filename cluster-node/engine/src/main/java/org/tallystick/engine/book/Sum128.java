@@ -24,6 +24,21 @@ public final class Sum128 {
         high += addedHigh;
     }
 
+    public void add(Sum128 other) {
+        add(0, other.low);
+        high += other.high;
+    }
+
+    /** Takes off a part of the sum. */
+    public void subtract(Sum128 part) {
+        subtract(0, part.low);
+        high -= part.high;
+    }
+
+    public boolean isZero() {
+        return high == 0 && low == 0;
+    }
+
     /** Takes off a part of the sum. */
     public void subtract(int takenHigh, long takenLow) {
         if (Long.compareUnsigned(low, takenLow) < 0) {

@@ -13,8 +13,8 @@ import static org.tallystick.engine.ledger.Positions.SETTLED_VALUE;
 import static org.tallystick.engine.ledger.Positions.STRESS;
 import static org.tallystick.engine.ledger.Positions.UNSETTLED_LOSS;
 
-import java.util.function.IntToLongFunction;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
@@ -25,7 +25,9 @@ import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.codecs.types.Scope;
+import org.tallystick.engine.book.BookSide;
 import org.tallystick.engine.book.Divisor;
+import org.tallystick.engine.book.OrderBook;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.InstrumentDefinition;
@@ -83,7 +85,8 @@ public final class ClearedInstrument {
     private final LiquidationBudget budget = new LiquidationBudget();
     private Contract contract;
     private SettlementTerms settlementTerms = SettlementTerms.NONE;
-    private IntToLongFunction bestPrices;
+    private Supplier<OrderBook> quotes;
+    private int ordersThroughMark;
     private Divisor tick;
     private Divisor lot;
     private long step;
@@ -218,15 +221,24 @@ public final class ClearedInstrument {
         settlementTerms = terms;
     }
 
-    /** The function returns the best price of a side of its book, or {@link Orders#NO_PRICE}. */
-    public void quotedBy(IntToLongFunction bestPriceOfSide) {
-        bestPrices = bestPriceOfSide;
+    /** The supplier returns the book, or null while its orders are no quotes. */
+    public void quotedBy(Supplier<OrderBook> book) {
+        quotes = book;
     }
 
-    /** In ticks. Side 0 is the bid. */
-    long bestQuote(int side) {
-        long price = bestPrices.applyAsLong(side);
-        return price == Orders.NO_PRICE ? NO_TICKS : ticks(price);
+    /** Null in a call phase. */
+    BookSide quotes(boolean isBid) {
+        OrderBook book = quotes.get();
+        return book == null ? null : book.side(isBid);
+    }
+
+    /** Counts the orders that would lose against the mark price. Only then can a future have quotes beyond its band. */
+    void countThroughMark(int change) {
+        boolean hadAny = ordersThroughMark > 0;
+        ordersThroughMark += change;
+        if (hadAny != ordersThroughMark > 0 && !isPerpetual()) {
+            quote.doubtfulPrices.onOrdersThroughMark(this, !hadAny);
+        }
     }
 
     /** 1 if an account is long, -1 if it is short, else 0. */
@@ -493,6 +505,7 @@ public final class ClearedInstrument {
     void mark(long ticks, boolean isScheduledFunding) {
         funding.accrue();
         prices.mark = ticks;
+        countThroughMark(-ordersThroughMark);
         findStep();
         prices.lastCycleNs = isScheduledFunding ? prices.lastCycleNs : clock.nowNs;
         scheduleMark();

@@ -131,6 +131,7 @@ public final class CountedOrders {
         addStress(instrument, position, against, scratch.set(through).add(instrument.step()), lots);
         // Most orders are behind the mark price, and lose only if it moves against them.
         if (through > 0) {
+            instrument.countThroughMark(Long.signum(lots));
             positions.addOrderLoss(position, instrument.contract().value(scratch.set(lots), through));
             addStress(instrument, position, -against, scratch.set(through - instrument.step()), lots);
         }

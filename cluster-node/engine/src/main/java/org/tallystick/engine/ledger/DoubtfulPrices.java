@@ -5,17 +5,26 @@ import java.util.List;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.clearing.SettlementTerms;
+import org.tallystick.engine.book.BookSide;
+import org.tallystick.engine.book.Levels;
 import org.tallystick.engine.request.EngineClock;
 
 /** The derivatives of one asset whose mark price may be wrong, and the collateral that this locks. It is not part of the state. */
 final class DoubtfulPrices {
+    /** The price levels that value one position. Every order of its account may ask, so the walk must be short. */
+    private static final int MOST_LEVELS = 256;
+
     private final EngineClock clock;
     private final List<ClearedInstrument> derivatives = new ArrayList<>();
     private final ExactNumber loss = new ExactNumber();
     private final ExactNumber scratch = new ExactNumber();
+    private final ExactNumber other = new ExactNumber();
 
     /** Includes all that are stale, up to {@link #validUntilNs}. Every order asks, so the list is rarely rebuilt. */
     private final List<ClearedInstrument> stale = new ArrayList<>();
+
+    /** Includes all futures with a quote beyond the band, because such a quote is through the mark price. */
+    private final List<ClearedInstrument> quotedThroughMark = new ArrayList<>();
 
     private long validUntilNs = Long.MAX_VALUE;
 
@@ -30,6 +39,7 @@ final class DoubtfulPrices {
 
     void remove(ClearedInstrument derivative) {
         derivatives.remove(derivative);
+        quotedThroughMark.remove(derivative);
         validUntilNs = Long.MIN_VALUE;
     }
 
@@ -71,27 +81,87 @@ final class DoubtfulPrices {
         }
     }
 
-    /** What an account's futures lose at quotes that their mark prices cannot follow. */
-    long lossAtQuotes(int accountId) {
+    /** A future has got its first counted order through the mark price, or has lost its last. */
+    void onOrdersThroughMark(ClearedInstrument future, boolean hasAny) {
+        if (hasAny) {
+            quotedThroughMark.add(future);
+        } else {
+            quotedThroughMark.remove(future);
+        }
+    }
+
+    /** The most that an account's positions in stale derivatives may have lost. */
+    long riskOfStale(int accountId) {
+        if (!affect(accountId)) {
+            return 0;
+        }
         loss.set(0);
-        for (int i = derivatives.size() - 1; i >= 0; i--) {
-            ClearedInstrument each = derivatives.get(i);
-            if (each.direction(accountId) != 0 && each.isProtected() && !each.isPerpetual()) {
-                each.table().get(each.positions().row(accountId), Positions.LOTS, scratch);
-                loss.add(each.contract().value(scratch.abs(), ticksToQuote(each, each.direction(accountId))));
+        for (int i = stale.size() - 1; i >= 0; i--) {
+            ClearedInstrument each = stale.get(i);
+            if (each.guard().isStale() && each.direction(accountId) != 0) {
+                loss.add(findRisk(each, each.positions().row(accountId)));
             }
         }
         return loss.saturated();
     }
 
-    /** A long is valued at the best ask, and a short at the best bid: a quote that is out of line can be traded against. */
-    private static long ticksToQuote(ClearedInstrument future, int direction) {
-        long quote = future.bestQuote(direction > 0 ? 1 : 0);
-        if (quote == ClearedInstrument.NO_TICKS || quote == future.withinBand(quote)) {
-            return 0;
+    /** Resting orders count as filled, because an accomplice could fill them. Only a short can lose more than its value. */
+    private ExactNumber findRisk(ClearedInstrument derivative, int position) {
+        Positions table = derivative.table();
+        long mark = derivative.prices().mark;
+        table.get(position, Positions.SELLS, other).subtract(table.operand(position, Positions.LOTS));
+        derivative.contract().value(other, Math.max(0, derivative.guard().held - mark));
+        return derivative
+                .contract()
+                .value(table.get(position, Positions.EXPOSURE, scratch), mark)
+                .atLeast(other);
+    }
+
+    /** What an account's futures lose at the quotes that their mark prices cannot follow. Stale ones are left out. */
+    long lossAtQuotes(int accountId) {
+        loss.set(0);
+        for (int i = quotedThroughMark.size() - 1; i >= 0; i--) {
+            ClearedInstrument each = quotedThroughMark.get(i);
+            if (!each.guard().isStale()) {
+                addLossAtQuotes(each, accountId, true);
+            }
+        }
+        return loss.saturated();
+    }
+
+    /** The same under older rules, where the best quote values the whole position. */
+    long lossAtBestQuotes(int accountId) {
+        loss.set(0);
+        for (int i = quotedThroughMark.size() - 1; i >= 0; i--) {
+            addLossAtQuotes(quotedThroughMark.get(i), accountId, false);
+        }
+        return loss.saturated();
+    }
+
+    /** A long is valued at the asks, and a short at the bids: a quote that is out of line can be traded against. */
+    private void addLossAtQuotes(ClearedInstrument future, int accountId, boolean isBySize) {
+        int direction = future.direction(accountId);
+        BookSide quotes = direction == 0 || !future.isProtected() ? null : future.quotes(direction < 0);
+        if (quotes == null) {
+            return;
         }
         long mark = future.prices().mark;
-        return Math.max(
-                0, Math.min((mark - quote) * direction, Contract.share(mark, SettlementTerms.DEFAULT_MAX_BASIS_PPM)));
+        long furthest = Contract.share(mark, SettlementTerms.DEFAULT_MAX_BASIS_PPM);
+        ExactNumber lotsLeft = future.table()
+                .get(future.positions().row(accountId), Positions.LOTS, other)
+                .abs();
+        int level = quotes.best();
+        for (int visited = 0; visited < MOST_LEVELS && level != Levels.NONE && lotsLeft.signum() > 0; visited++) {
+            long ticks = future.ticks(quotes.price(level));
+            if (ticks == future.withinBand(ticks) || (mark - ticks) * direction <= 0) {
+                return;
+            }
+            ExactNumber lots = isBySize
+                    ? scratch.set(quotes.quantity(level) / future.contract().units().lotSize()).atMost(lotsLeft)
+                    : scratch.set(lotsLeft);
+            lotsLeft.subtract(lots);
+            loss.add(future.contract().value(lots, Math.min((mark - ticks) * direction, furthest)));
+            level = quotes.worse(level);
+        }
     }
 }

@@ -62,8 +62,8 @@ public final class FundsCheck {
     /** Whether a counted order of its side, itself included, is not reduce-only. */
     private boolean canSideOpen;
 
-    /** Whether a stale price locks its account's available balance. */
-    private boolean isLocked;
+    /** How much of its account's available balance doubtful prices lock. */
+    private long locked;
 
     /** What would be available, but for its hold or its order loss. */
     private final ExactNumber slack = new ExactNumber();
@@ -186,8 +186,8 @@ public final class FundsCheck {
         earlier[order.side].add(more);
         findSide(position, order.side).add(earlier[order.side]);
         canSideOpen |= isOpening(order) || firstLots > 0 && isFirstOpening && isFirstBuy == isBuy;
-        isLocked = ledger.isLocked(instrument.quote(), order.accountId);
-        if ((isLocked || instrument.guard().isStale()) && !fitsInto(position, isBuy)) {
+        locked = ledger.locked(instrument.quote(), order.accountId);
+        if ((locked > 0 && !ledger.measuresGuards() || instrument.guard().isStale()) && !fitsInto(position, isBuy)) {
             return STALE;
         }
         return more > 0
@@ -248,7 +248,12 @@ public final class FundsCheck {
         if (!isAffordable(order, instrument)) {
             return refuse(order, asset);
         }
-        return need.isAbove(holds.of(order.order)) && ledger.isLocked(asset, order.accountId) ? STALE : null;
+        locked = ledger.locked(asset, order.accountId);
+        return need.isAbove(holds.of(order.order)) && spendsLocked() ? STALE : null;
+    }
+
+    private boolean spendsLocked() {
+        return locked > 0 && !scratch.set(slack).subtract(need).isAbove(locked - 1);
     }
 
     private boolean isAffordable(OrderCandidate order, ClearedInstrument instrument) {
@@ -267,6 +272,7 @@ public final class FundsCheck {
     private long worstByHold(OrderCandidate order, ClearedInstrument instrument) {
         Contract contract = instrument.contract();
         scratch.set(slack)
+                .add(-locked)
                 .divide(instrument.lots(order.quantity))
                 .multiply(MILLION)
                 .divide(MILLION + contract.terms().takerFeePpm());
@@ -310,17 +316,16 @@ public final class FundsCheck {
         if (!isFunded) {
             return refuse(order, instrument.quote());
         }
-        return distance > lockedDistance(instrument, position) ? STALE : null;
+        return spendsLocked() && !(fitsInto(position, isBuy) && distance <= lockedDistance(instrument, position))
+                ? STALE
+                : null;
     }
 
     /**
-     * How many ticks through the mark price a locked account may close. Each lot may spend its share of the cash, by maintenance
+     * How many ticks through the mark price an account may close with locked money. Each lot may spend its share of the cash, by maintenance
      * margin. Otherwise one lot at an absurd price would hand the collateral of all others to an accomplice.
      */
     private long lockedDistance(ClearedInstrument instrument, int position) {
-        if (!isLocked) {
-            return Long.MAX_VALUE;
-        }
         int balance = positions.balance(position);
         return scratch.set(balances.cash(balance))
                 .subtract(balances.operand(balance, Balances.UNSETTLED_LOSSES))
@@ -398,20 +403,25 @@ public final class FundsCheck {
         int position = instrument.positions().row(order.accountId);
         boolean isBuy = order.side == 0;
         long mark = instrument.prices().mark;
-        long distance = slack.signum() < 0
-                ? -Long.MAX_VALUE
-                : scratch.set(slack)
-                        .divide(instrument.lots(order.quantity))
-                        .divide(contract.tickValue())
-                        .saturated();
+        long distance = paidDistance(order, instrument, locked);
         if (fitsInto(position, isBuy)) {
-            distance = Math.max(
-                    distance,
+            long closing = Math.max(
+                    paidDistance(order, instrument, 0),
                     Math.min(
                             reducingDistance(contract, position, mark, isBuy),
                             coveredDistance(order, instrument, position)));
+            distance = Math.max(distance, locked > 0 ? Math.min(closing, lockedDistance(instrument, position)) : closing);
         }
-        return instrument.worsen(mark, isBuy, Math.min(distance, lockedDistance(instrument, position)));
+        return instrument.worsen(mark, isBuy, distance);
+    }
+
+    /** How many ticks through the mark price the slack pays for, if it must leave an amount. */
+    private long paidDistance(OrderCandidate order, ClearedInstrument instrument, long left) {
+        return scratch.set(slack).add(-left).signum() < 0
+                ? -Long.MAX_VALUE
+                : scratch.divide(instrument.lots(order.quantity))
+                        .divide(instrument.contract().tickValue())
+                        .saturated();
     }
 
     /**

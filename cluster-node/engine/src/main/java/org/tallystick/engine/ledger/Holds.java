@@ -43,7 +43,7 @@ public final class Holds {
     }
 
     private boolean cover(int balance, int order, long hold) {
-        if (balance == NONE || hold < 0 || hold > balances.free(balance) + of(order) || ledger.isLocked(balance)) {
+        if (balance == NONE || hold < 0 || hold > balances.free(balance) + of(order) || ledger.locked(balance) > 0) {
             return false;
         }
         checked = balance;

@@ -47,6 +47,8 @@ public final class Ledger {
     private boolean keepsCover;
     private boolean isFair;
     private boolean keepsStops;
+    private boolean measuresGuards;
+    private boolean keepsPricesLive;
     private boolean hasChangedDebtors;
     private boolean hasChangedFunding;
     private int positionCount;
@@ -70,6 +72,8 @@ public final class Ledger {
     public void follow(Rules rules) {
         isFair = rules.has(Rules.Feature.FAIR_CLEARING);
         keepsStops = rules.has(Rules.Feature.LASTING_STOPS);
+        measuresGuards = rules.has(Rules.Feature.MEASURED_GUARDS);
+        keepsPricesLive = rules.has(Rules.Feature.LIVE_PRICES);
         if (!keepsCover && rules.has(Rules.Feature.SOLVENCY)) {
             keepsCover = true;
             ofAccounts.keepCover();
@@ -90,6 +94,16 @@ public final class Ledger {
     /** Whether they have {@link Rules.Feature#LASTING_STOPS}. */
     public boolean keepsStops() {
         return keepsStops;
+    }
+
+    /** Whether the rules have {@link Rules.Feature#MEASURED_GUARDS}. */
+    public boolean measuresGuards() {
+        return measuresGuards;
+    }
+
+    /** Whether the rules have {@link Rules.Feature#LIVE_PRICES}. */
+    public boolean keepsPricesLive() {
+        return keepsPricesLive;
     }
 
     private void onDebtor(int balance) {
@@ -113,13 +127,24 @@ public final class Ledger {
         }
     }
 
-    /** Whether a stale price locks an account's available balance in an asset. */
-    boolean isLocked(Asset asset, int accountId) {
-        return isFair && asset.doubtfulPrices.affect(accountId);
+    /** How much of an account's available balance stale prices lock. Older rules lock all or nothing. */
+    long lockedByStale(Asset asset, int accountId) {
+        if (measuresGuards) {
+            return asset.doubtfulPrices.riskOfStale(accountId);
+        }
+        return isFair && asset.doubtfulPrices.affect(accountId) ? Long.MAX_VALUE : 0;
     }
 
-    boolean isLocked(int balance) {
-        return balances.hasUsers(balance) && isLocked(ofAccounts.assetOf(balance), balances.accountId(balance));
+    /** How much of an account's available balance its orders must leave, because of stale prices and quotes beyond the band. */
+    long locked(Asset asset, int accountId) {
+        long stale = lockedByStale(asset, accountId);
+        return measuresGuards
+                ? stale + Math.min(asset.doubtfulPrices.lossAtQuotes(accountId), Long.MAX_VALUE - stale)
+                : stale;
+    }
+
+    long locked(int balance) {
+        return balances.hasUsers(balance) ? locked(ofAccounts.assetOf(balance), balances.accountId(balance)) : 0;
     }
 
     /** Collects debts, publishes funding forecasts and ends empty balances. It throws if an account is left uncovered. */

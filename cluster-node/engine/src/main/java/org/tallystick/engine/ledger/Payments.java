@@ -107,9 +107,11 @@ public final class Payments {
         if (problem != null || !ledger.isFair() || !ledger.balances().hasUsers(balance)) {
             return problem;
         }
-        long most = ledger.isLocked(asset, accountId)
-                ? 0
-                : Math.max(0, free - asset.doubtfulPrices.lossAtQuotes(accountId));
+        long locked = ledger.locked(asset, accountId);
+        if (locked == 0 && !ledger.measuresGuards()) {
+            locked = asset.doubtfulPrices.lossAtBestQuotes(accountId);
+        }
+        long most = Math.max(0, free - locked);
         return amount > most ? new Problem(RejectReason.STALE_PRICE, AMOUNT, most) : null;
     }
 

@@ -6,11 +6,12 @@ import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.NewOrder;
 
-/** The latest outside price of a derivative, and whether it can be trusted. Prices are in ticks; {@code SafeguardsRecord} says what each value means. */
+/** The latest outside price of a derivative, and whether it can be trusted. Prices are in ticks; {@code SafeguardsRecord} and {@code GivenMarkRecord} say what each value means. */
 public final class PriceGuard {
     public long anchor;
     public long anchorNs;
     public long held;
+    public boolean isMarkGiven;
     public OutsidePrice heldKind = OutsidePrice.NULL_VAL;
     public long maxJump = NewOrder.ABSENT;
     public int maxAgeMs = ClearingTerms.ABSENT;

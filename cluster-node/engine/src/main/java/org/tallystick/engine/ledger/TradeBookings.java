@@ -297,14 +297,22 @@ public final class TradeBookings {
             available.subtract(scratch.atLeastZero());
         } else {
             available.add(contract.value(scratch.set(change), ticks));
-            spendsLockedMoney |= change > 0 && ledger.isLocked(instrument.base(), accountIds[side]);
-            if (balances.available(balanceOf(instrument.base(), side), scratch)
-                    .isBelow(other.set(change).multiply(contract.lotAmount()))) {
+            balances.available(balanceOf(instrument.base(), side), scratch)
+                    .subtract(other.set(change).multiply(contract.lotAmount()));
+            spendsLockedMoney |= change > 0 && isLocked(scratch, instrument.base(), side);
+            if (scratch.signum() < 0) {
                 return false;
             }
         }
-        spendsLockedMoney |= ledger.isLocked(quote) && available.isBelow(balances.available(quote, scratch));
+        spendsLockedMoney |=
+                available.isBelow(balances.available(quote, scratch)) && isLocked(available, instrument.quote(), side);
         return available.signum() >= 0 && balances.cash(quote) >= -fees[side];
+    }
+
+    /** Whether an available balance is less than stale prices lock. */
+    private boolean isLocked(ExactNumber available, Asset asset, int side) {
+        long locked = ledger.lockedByStale(asset, accountIds[side]);
+        return locked > 0 && !available.isAbove(locked - 1);
     }
 
     /** Books the opposite of the trade that has just passed {@link #checkBust}. */

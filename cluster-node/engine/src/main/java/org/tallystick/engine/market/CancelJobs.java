@@ -74,16 +74,22 @@ public final class CancelJobs {
             return RejectReason.WORK_PENDING;
         }
         CancelJob job = new CancelJob(filter, live.ids().next(), Math.max(AccountOwners.ANY, filter.accountId));
-        if (job.walksSession()) {
-            job.next = live.sessions().first(filter.targetSessionId);
-        } else if (filter.accountId != Owner.NO_ID) {
-            job.next = live.accounts().first(filter.accountId);
-        }
+        rewind(job);
         enlist(job, 1);
         long visits = workBudget.visitLimit(filter.askerId, stepBudget);
         long before = events.eventSeq();
-        workBudget.chargeVisits(filter.askerId, visits - run(job, visits), before);
+        workBudget.chargeVisits(filter.askerId, visits - run(job, visits, true), before);
         return RejectReason.NONE;
+    }
+
+    private void rewind(CancelJob job) {
+        job.accountId = Math.max(AccountOwners.ANY, job.filter.accountId);
+        job.next = Orders.NONE;
+        if (job.walksSession()) {
+            job.next = withinReach(job, live.sessions().first(job.filter.targetSessionId));
+        } else if (job.filter.accountId != Owner.NO_ID) {
+            job.next = withinReach(job, live.accounts().first(job.filter.accountId));
+        }
     }
 
     /** Cancels those of the listed orders that match. Client order ids are those of the filter's account. */
@@ -96,6 +102,8 @@ public final class CancelJobs {
             boolean isOwn = order != Orders.NONE
                     && (filter.participantId == Owner.NO_ID || filter.participantId == live.participantOf(order));
             if (!isOwn || listed.containsInt(order)) {
+                filter.tooLate++;
+            } else if (filter.matches(orders, order) && cancellations.postpone(order, filter.reason)) {
                 filter.tooLate++;
             } else if (filter.matches(orders, order)) {
                 listed.addInt(order);
@@ -114,12 +122,12 @@ public final class CancelJobs {
         return killOf(owner) != null;
     }
 
-    /** Continues an owner's kill out of turn, if there is one. */
+    /** Continues an owner's kill out of turn, if there is one. The kill does not wait for an uncross. */
     void hurryKill(Owner owner, long budget) {
         CancelJob job = killOf(owner);
         if (job != null) {
             turns.remove(job);
-            run(job, budget);
+            run(job, budget, false);
         }
     }
 
@@ -154,25 +162,32 @@ public final class CancelJobs {
     /** Continues the jobs in turn, and returns how many orders they visited. */
     long step(long budget) {
         long left = budget;
-        while (left > 0 && !turns.isEmpty()) {
-            left = run(turns.remove(), left);
+        for (int jobs = turns.size(); left > 0 && jobs > 0; jobs--) {
+            left = run(turns.remove(), left, true);
         }
         return budget - left;
     }
 
-    private long run(CancelJob job, long budget) {
+    /** A job that skips an order of an unfinished uncross begins again in its next turn. */
+    private long run(CancelJob job, long budget, boolean waitsForUncross) {
         long left = budget;
+        boolean hasSkipped = false;
         running = job;
         for (seek(job); job.next != Orders.NONE && left > 0; seek(job)) {
             left--;
-            if (job.filter.matches(orders, job.next)) {
+            boolean matches = job.filter.matches(orders, job.next);
+            if (matches && !(waitsForUncross && cancellations.links().isInUncross(job.next))) {
                 cancellations.withdraw(job.next, job.filter.reason);
             } else {
+                hasSkipped |= matches;
                 job.next = after(job, job.next);
             }
         }
         running = null;
-        if (job.next == Orders.NONE) {
+        if (hasSkipped) {
+            rewind(job);
+        }
+        if (job.next == Orders.NONE && !hasSkipped) {
             enlist(job, -1);
             events.massCancelEnded(job.filter);
         } else {

@@ -29,6 +29,15 @@ final class Cancellations {
         live.retire(order);
     }
 
+    /** Lets a cancel wait if an unfinished uncross needs the order. Returns false if the caller may cancel now. */
+    boolean postpone(int order, CancelReason reason) {
+        boolean waits = links.isInUncross(order);
+        if (waits) {
+            live.uncrosses().waitingOf(order).cancel(reason);
+        }
+        return waits;
+    }
+
     /** Cancels at most so many orders, by instrument and priority. Returns whether none is left. */
     boolean withdrawAll(CancelReason reason, long most) {
         long left = most;

@@ -144,7 +144,9 @@ final class DistressedOrders {
     }
 
     private boolean lacksMargin(int order) {
-        return isOfCalled(order) && !funds.reduces(live.instruments().of(order).cleared(), order);
+        return isOfCalled(order)
+                && !funds.reduces(live.instruments().of(order).cleared(), order)
+                && !cancellations.links().isInUncross(order);
     }
 
     private void call(Instrument instrument, IntPredicate isWanted) {

@@ -1,5 +1,6 @@
 package org.tallystick.engine.market;
 
+import java.util.List;
 import org.tallystick.engine.book.BookSide;
 import org.tallystick.engine.book.Levels;
 import org.tallystick.engine.book.OrderBook;
@@ -7,6 +8,17 @@ import org.tallystick.engine.book.Sum128;
 
 /** Finds the price of an auction by {@code docs/reference/matching-rules.md}, in a walk over the levels that cross. */
 final class EquilibriumPrice {
+    /** The last of so many searches leaves out all unfunded market orders, so that stacked orders cannot force more. */
+    private static final int MOST_SEARCHES = 8;
+
+    private static final int ORDERS_PER_UNIT = 32;
+
+    private final Uncrosses uncrosses;
+    private final WorkBudget budget;
+    private final UnfundedOrders unfunded;
+    private final TrialAllocation trial;
+
+    private final Sum128 quantity = new Sum128();
     private final Sum128 buys = new Sum128();
     private final Sum128 sells = new Sum128();
     private final Sum128 allBuys = new Sum128();
@@ -28,7 +40,15 @@ final class EquilibriumPrice {
     private long reference;
     private long nearest;
 
+    // How many of the unfunded buys a walk has left behind, and how many of the sells it has reached.
+    private int unfundedBuys;
+    private int unfundedSells;
+
     private long candidates;
+    private long visits;
+
+    /** Whether orders of both sides cross each other, whatever drops out. */
+    boolean isCrossed;
 
     /** Auction price, or {@link Instrument#NO_PRICE} where nothing would trade. */
     long price;
@@ -39,19 +59,59 @@ final class EquilibriumPrice {
     /** What stays open at the price or better: positive on the buy side, negative on the sell side, saturated. */
     long surplus;
 
+    EquilibriumPrice(LiveOrders live, LinkedOrders links, PreTradeChecks checks, WorkBudget budget) {
+        this.budget = budget;
+        uncrosses = live.uncrosses();
+        unfunded = new UnfundedOrders(live.orders(), checks);
+        trial = new TrialAllocation(live, links, unfunded);
+    }
+
     /** Looks at a book that may or may not be crossed; the results are in the fields. */
     void find(Instrument instrument) {
         candidates = 0;
-        if (!findRange(instrument)) {
-            price = Instrument.NO_PRICE;
-            volume = 0;
-            surplus = 0;
+        visits = 0;
+        unfunded.clear();
+        isCrossed = findRange(instrument);
+        if (isCrossed && uncrosses.areFirm()) {
+            unfunded.find(instrument);
+        }
+        search(instrument);
+        for (int searches = 1; unfunded.leaveOut(price); searches++) {
+            if (searches + 1 == MOST_SEARCHES) {
+                unfunded.leaveOut(Instrument.NO_PRICE);
+            }
+            search(instrument);
+        }
+    }
+
+    /** The market orders that had yet to be funded in the last search. */
+    List<UnfundedOrders.Entry> unfunded() {
+        return unfunded.all();
+    }
+
+    private void search(Instrument instrument) {
+        price = Instrument.NO_PRICE;
+        volume = 0;
+        surplus = 0;
+        trial.clear();
+        if (!isCrossed) {
             return;
         }
+        // Only orders with terms can drop out.
+        if (uncrosses.areFirm() && instrument.special() != null) {
+            trial.run(instrument, budget.uncrossSlices());
+        }
+        visits += trial.refreshes();
+        isLastPriceCandidate = instrument.currentPrice() != Instrument.NO_PRICE
+                && !sumMarketOrders(buys, instrument, true, Long.MIN_VALUE + 1).isZero()
+                && !sumMarketOrders(sells, instrument, false, Long.MAX_VALUE).isZero();
         int lowestBid = sumBuys(instrument);
         bestVolume.clear();
         bestDistance.clear();
         walk(instrument, lowestBid, false);
+        if (bestVolume.isZero()) {
+            return;
+        }
         if (buySurplusOnly) {
             price = highest;
         } else if (sellSurplusOnly || lowest == highest) {
@@ -74,20 +134,25 @@ final class EquilibriumPrice {
         boolean sellsAtAnyPrice = instrument.marketOrders(false) != Levels.NONE;
         floor = sellsAtAnyPrice ? Long.MIN_VALUE : book.asks().bestPrice();
         ceiling = buysAtAnyPrice ? Long.MAX_VALUE : book.bids().bestPrice();
-        isLastPriceCandidate = buysAtAnyPrice && sellsAtAnyPrice && instrument.currentPrice() != Instrument.NO_PRICE;
-        return (isLastPriceCandidate || book.orderCount() > 0)
+        boolean hasLastPrice = buysAtAnyPrice && sellsAtAnyPrice && instrument.currentPrice() != Instrument.NO_PRICE;
+        return (hasLastPrice || book.orderCount() > 0)
                 && (buysAtAnyPrice || !book.bids().isEmpty())
                 && (sellsAtAnyPrice || !book.asks().isEmpty())
                 && floor <= ceiling;
     }
 
-    private static void beginWithMarketOrders(Sum128 sum, Instrument instrument, boolean buy) {
-        Levels levels = instrument.book().levels();
-        int level = instrument.marketOrders(buy);
-        sum.clear();
-        if (level != Levels.NONE) {
-            sum.add(levels.quantityHigh(level), levels.quantityLow(level));
+    /** Sets a sum to the market orders of a side that count at a price, and returns that sum. */
+    private Sum128 sumMarketOrders(Sum128 sum, Instrument instrument, boolean buy, long at) {
+        trial.counted(instrument.book().levels(), instrument.marketOrders(buy), sum);
+        List<UnfundedOrders.Entry> entries = unfunded.byWorstPrice(buy);
+        for (int i = 0; i < entries.size(); i++) {
+            sum.add(0, entries.get(i).canPay(at) ? entries.get(i).counted : 0);
         }
+        return sum;
+    }
+
+    private Sum128 counted(Instrument instrument, int level) {
+        return trial.counted(instrument.book().levels(), level, quantity);
     }
 
     private void measure(Instrument instrument, long at) {
@@ -98,33 +163,38 @@ final class EquilibriumPrice {
         surplus = moreBuys ? distance.saturated() : -distance.saturated();
     }
 
-    /** Cost of the last search: 1, and the limit prices at which both sides would trade. */
+    /** Cost of the last search: 1, the limit prices at which both sides would trade, and a share of the orders and slices. */
     long cost() {
-        return 1 + candidates;
+        return 1 + candidates + (uncrosses.areFirm() ? visits / ORDERS_PER_UNIT : 0);
     }
 
     /** Adds up the bids that could trade and answers the lowest such level, if any. */
     private int sumBuys(Instrument instrument) {
-        OrderBook book = instrument.book();
-        Levels levels = book.levels();
-        BookSide bids = book.bids();
-        beginWithMarketOrders(allBuys, instrument, true);
+        BookSide bids = instrument.book().bids();
+        sumMarketOrders(allBuys, instrument, true, Long.MIN_VALUE + 1);
+        countVisits(instrument, instrument.marketOrders(true));
+        countVisits(instrument, instrument.marketOrders(false));
         int lowestBid = Levels.NONE;
         for (int level = bids.best(); level != Levels.NONE && bids.price(level) >= floor; level = bids.worse(level)) {
-            allBuys.add(levels.quantityHigh(level), levels.quantityLow(level));
+            allBuys.add(counted(instrument, level));
+            countVisits(instrument, level);
             lowestBid = level;
         }
         return lowestBid;
     }
 
+    private void countVisits(Instrument instrument, int level) {
+        visits += level == Levels.NONE ? 0 : instrument.book().levels().count(level);
+    }
+
     /** Visits the candidates from the lowest up, with what either side has at each or better. */
     private void walk(Instrument instrument, int lowestBid, boolean second) {
-        OrderBook book = instrument.book();
-        Levels levels = book.levels();
-        BookSide bids = book.bids();
-        BookSide asks = book.asks();
+        BookSide bids = instrument.book().bids();
+        BookSide asks = instrument.book().asks();
         buys.set(allBuys);
-        beginWithMarketOrders(sells, instrument, false);
+        sells.set(counted(instrument, instrument.marketOrders(false)));
+        unfundedBuys = 0;
+        unfundedSells = 0;
         boolean isLastPriceAhead = isLastPriceCandidate;
         int bid = lowestBid;
         int ask = asks.best();
@@ -132,24 +202,48 @@ final class EquilibriumPrice {
             long askPrice = ask == Levels.NONE ? Long.MAX_VALUE : asks.price(ask);
             long bidPrice = bid == Levels.NONE ? Long.MAX_VALUE : bids.price(bid);
             long candidate = Math.min(askPrice, bidPrice);
-            if (isLastPriceAhead && instrument.currentPriceOnTick() <= candidate) {
+            boolean isCandidate = isLastPriceAhead && instrument.currentPriceOnTick() <= candidate;
+            if (isCandidate) {
                 candidate = instrument.currentPriceOnTick();
                 isLastPriceAhead = false;
             }
             if (ask != Levels.NONE && askPrice == candidate) {
-                sells.add(levels.quantityHigh(ask), levels.quantityLow(ask));
+                sells.add(counted(instrument, ask));
+                isCandidate |= !quantity.isZero();
+                countVisits(instrument, second ? Levels.NONE : ask);
                 ask = asks.worse(ask);
             }
-            if (second) {
-                considerNearest(candidate);
-            } else {
-                consider(candidate);
-                candidates++;
+            boolean hasBid = bid != Levels.NONE && bidPrice == candidate;
+            isCandidate |= !counted(instrument, hasBid ? bid : Levels.NONE).isZero();
+            followUnfunded(candidate);
+            if (isCandidate && !buys.isZero() && !sells.isZero()) {
+                visit(candidate, second);
             }
-            if (bid != Levels.NONE && bidPrice == candidate) {
-                buys.subtract(levels.quantityHigh(bid), levels.quantityLow(bid));
+            if (hasBid) {
+                buys.subtract(quantity);
                 bid = bids.better(bid);
             }
+        }
+    }
+
+    /** A rising price is beyond more and more of the unfunded buys, and within reach of more and more of the sells. */
+    private void followUnfunded(long candidate) {
+        List<UnfundedOrders.Entry> entries = unfunded.byWorstPrice(true);
+        for (; unfundedBuys < entries.size() && !entries.get(unfundedBuys).canPay(candidate); unfundedBuys++) {
+            buys.subtract(0, entries.get(unfundedBuys).counted);
+        }
+        entries = unfunded.byWorstPrice(false);
+        for (; unfundedSells < entries.size() && entries.get(unfundedSells).canPay(candidate); unfundedSells++) {
+            sells.add(0, entries.get(unfundedSells).counted);
+        }
+    }
+
+    private void visit(long candidate, boolean second) {
+        if (second) {
+            considerNearest(candidate);
+        } else {
+            consider(candidate);
+            candidates++;
         }
     }
 
@@ -189,17 +283,15 @@ final class EquilibriumPrice {
     }
 
     private void sumAt(Instrument instrument, long at) {
-        OrderBook book = instrument.book();
-        Levels levels = book.levels();
-        beginWithMarketOrders(buys, instrument, true);
-        beginWithMarketOrders(sells, instrument, false);
-        BookSide bids = book.bids();
+        sumMarketOrders(buys, instrument, true, at);
+        sumMarketOrders(sells, instrument, false, at);
+        BookSide bids = instrument.book().bids();
         for (int level = bids.best(); level != Levels.NONE && bids.price(level) >= at; level = bids.worse(level)) {
-            buys.add(levels.quantityHigh(level), levels.quantityLow(level));
+            buys.add(counted(instrument, level));
         }
-        BookSide asks = book.asks();
+        BookSide asks = instrument.book().asks();
         for (int level = asks.best(); level != Levels.NONE && asks.price(level) <= at; level = asks.worse(level)) {
-            sells.add(levels.quantityHigh(level), levels.quantityLow(level));
+            sells.add(counted(instrument, level));
         }
     }
 }

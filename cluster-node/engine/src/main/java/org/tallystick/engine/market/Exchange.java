@@ -96,7 +96,10 @@ public final class Exchange {
         frequent = new FrequentRequests(live, executions, events);
         entry = new OrderEntry(live, executions, cancellations.links(), pegPrices, events);
         changes = new OrderChanges(live, executions, cancellations, replaces, events);
-        phases = new TradingPhases(live, executions, cancellations, pegs, work, timetable, budget, events);
+        Allocation allocation =
+                new Allocation(live, executions, cancellations, changes, selfTrades, checks, effects, budget, events);
+        EquilibriumPrice auction = new EquilibriumPrice(live, cancellations.links(), checks, budget);
+        phases = new TradingPhases(live, executions, allocation, auction, cancellations, pegs, work, timetable, budget, events);
         cascades = new Cascades(live, executions, cancellations.links(), pegs, phases, budget, events);
         jobs = new CancelJobs(live, cancellations, budget, events);
         quotes = new Quotes(live, checks, executions, cancellations, changes, events);
@@ -152,7 +155,8 @@ public final class Exchange {
         effects.follow(newOrders.rules);
         prices.follow(newOrders.rules);
         timetable.rules = newOrders.rules;
-        budget.enforce(isTimerClock && newOrders.rules.has(Rules.Feature.WORK_BUDGET));
+        executions.bands().follow(newOrders.rules);
+        budget.follow(newOrders.rules, isTimerClock);
         selfTrades.owners(newOrders.rules.has(Rules.Feature.SELF_TRADE_PREVENTION) ? owners : null);
     }
 
@@ -219,8 +223,17 @@ public final class Exchange {
         long hash = events.runningHash();
         budget.beginTimer();
         expiries.resume();
-        expire(nowNs);
-        if (phases.continueUncrosses()) {
+        // No order may expire between two parts of an uncross. Older rules let it.
+        boolean expiresFirst = !live.uncrosses().areFirm();
+        clock.nowNs = nowNs;
+        if (expiresFirst) {
+            expire(nowNs);
+        }
+        boolean hasUncrossed = phases.continueUncrosses();
+        if (!expiresFirst) {
+            expire(nowNs);
+        }
+        if (hasUncrossed) {
             cascades.afterCommand();
         }
         steps.onTimer(hash);

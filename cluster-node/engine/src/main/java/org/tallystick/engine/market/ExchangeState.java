@@ -8,6 +8,7 @@ import org.agrona.collections.IntIntConsumer;
 import org.agrona.collections.LongArrayList;
 import org.agrona.collections.LongLongConsumer;
 import org.tallystick.codecs.TaggedTerms;
+import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.RejectReason;
@@ -258,11 +259,51 @@ public final class ExchangeState {
         require(
                 instrument != null
                         && instrument.hasDueOrders()
-                        && uncross.price() != Instrument.NO_PRICE
-                        && instrument.allowsSignOf(uncross.price()),
+                        && (uncross.price() == Instrument.NO_PRICE
+                                ? live.uncrosses().areFirm()
+                                : instrument.allowsSignOf(uncross.price())),
                 "unfinished uncross of instrument",
                 instrumentId);
-        exchange.phases().uncrosses().suspend(instrument, uncross);
+        live.uncrosses().suspend(instrument, uncross);
+    }
+
+    /** Lets the unfinished uncross of an instrument refresh so many more slices. */
+    public void restoreSlices(int instrumentId, long slices) {
+        Instrument instrument = exchange.instruments().get(instrumentId);
+        Uncrosses.Unfinished rest = instrument == null ? null : instrument.unfinishedUncross();
+        require(rest != null && slices > 0 && live.uncrosses().areFirm(), "slices of instrument", instrumentId);
+        restoreUncross(instrumentId, new Uncrosses.Unfinished(rest.price(), slices, rest.next(), rest.reason()));
+    }
+
+    /** Visits the changes that wait for an instrument's uncross, oldest first. Those of orders that have ended are left out. */
+    public void forEachWaitingChange(Instrument instrument, Consumer<Uncrosses.WaitingChange> visitor) {
+        if (instrument.special() == null) {
+            return;
+        }
+        for (Uncrosses.WaitingChange change : instrument.special().waitingChanges) {
+            if (live.find(change.orderId) != Orders.NONE) {
+                visitor.accept(change);
+            }
+        }
+    }
+
+    public void restoreWaitingChange(long orderId, long reducedQty, CancelReason reason, boolean followsPosition) {
+        finish();
+        int order = live.find(orderId);
+        Instrument instrument = order == Orders.NONE ? null : exchange.instruments().of(order);
+        require(
+                instrument != null
+                        && live.uncrosses().areFirm()
+                        && instrument.hasDueOrders()
+                        && reducedQty >= 0
+                        && (reducedQty == 0 || reducedQty == Long.MAX_VALUE || instrument.isOnLot(reducedQty))
+                        && (!followsPosition || instrument.isDerivative()),
+                "waiting change of order",
+                orderId);
+        Uncrosses.WaitingChange change = live.uncrosses().waitingOf(order);
+        change.reducedQty = reducedQty;
+        change.cancelReason = reason;
+        change.followsPosition = followsPosition;
     }
 
     /** Adds pending work; all of it oldest first, and after {@link #finish}. */

@@ -10,15 +10,13 @@ import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.BookSide;
-import org.tallystick.engine.book.Levels;
 import org.tallystick.engine.book.OrderBook;
 import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.book.Orders;
-import org.tallystick.engine.book.Sum128;
 import org.tallystick.engine.book.Term;
 import org.tallystick.engine.risk.OrderCandidate;
 
-/** Carries out fills: continuous matching within the bound of fills, and the allocation of an auction at one price. */
+/** Carries out fills: continuous matching within the work budget. An {@link Allocation} makes those of an auction. */
 final class Executions {
     private final LiveOrders live;
     private final Orders orders;
@@ -32,7 +30,6 @@ final class Executions {
     private final PostTradeEffects effects;
     private final PriceBands bands;
     private final MakerCancels makerCancels;
-    private final Sum128 volume = new Sum128();
     private final WorkBudget budget;
     private long work;
 
@@ -65,6 +62,10 @@ final class Executions {
 
     PriceBands bands() {
         return bands;
+    }
+
+    MakerCancels makerCancels() {
+        return makerCancels;
     }
 
     /** Rises with every order that is met or moved; only differences mean anything. */
@@ -103,7 +104,7 @@ final class Executions {
         instrument.touched();
     }
 
-    private void restate(Instrument instrument, int order, Standing standing, long previousOpen, RestateReason reason) {
+    void restate(Instrument instrument, int order, Standing standing, long previousOpen, RestateReason reason) {
         terms.standing(order, standing);
         live.limits().changed(order, previousOpen);
         events.orderRestated(order, previousOpen, reason);
@@ -151,16 +152,27 @@ final class Executions {
         boolean buy = orders.isBuy(taker);
         long price = orders.price(taker);
         long limit = price != Instrument.NO_PRICE ? price : buy ? Long.MAX_VALUE : -Long.MAX_VALUE;
-        long furthest = instrument.protection() == null ? limit : bands.furthestPrice(instrument, taker, limit);
         int accountId = orders.accountId(taker);
         long workBefore = work;
         long seqBefore = events.eventSeq();
         boolean isWhole = isAllOrNothing(taker);
+        long mostFills = isWhole ? budget.wholeFillLimit(accountId) : budget.fillLimit(accountId);
+        long mostUnits = isWhole ? Long.MAX_VALUE : budget.unitLimit(accountId);
+        long slices = instrument.special() == null ? 0 : budget.sliceLimit(accountId, mostFills);
+        long furthest = limit;
         CancelReason ended = null;
-        if (isWhole) {
-            ended = matchWhole(instrument, taker, furthest, limit);
+        if (instrument.protection() != null) {
+            ended = clearBand(instrument, taker, limit, mostFills, mostUnits);
+            mostFills -= work - workBefore;
+            mostUnits -= WorkBudget.units(events.eventSeq() - seqBefore, work - workBefore);
+            furthest = bands.furthestPrice(instrument, taker, limit);
+        }
+        if (ended != null) {
+            searched = 0;
+        } else if (isWhole) {
+            ended = matchWhole(instrument, taker, furthest, limit, mostFills, slices);
         } else if (furthest != Instrument.NO_PRICE) {
-            ended = match(instrument, taker, furthest, budget.fillLimit(accountId), budget.unitLimit(accountId));
+            ended = match(instrument, taker, furthest, mostFills, mostUnits, slices);
         }
         budget.onMatched(accountId, work - workBefore, events.eventSeq() - seqBefore, isWhole ? searched : 0);
         if (orders.leavesQty(taker) == 0) {
@@ -170,7 +182,7 @@ final class Executions {
             return true;
         }
         if (furthest != limit && ended == null && instrument.book().isMarketable(buy, limit)) {
-            ended = bands.stop(instrument, taker);
+            ended = bands.stop(instrument, taker, budget.isInTurn());
         } else if (ended == null && orders.isImmediate(taker)) {
             ended = OrderRules.hasLimit(orders.ordType(taker))
                     ? CancelReason.IOC_REMAINDER
@@ -186,14 +198,30 @@ final class Executions {
         return orders.timeInForce(order) == TimeInForce.FOK || terms.has(order, Term.MIN_QTY);
     }
 
-    private CancelReason matchWhole(Instrument instrument, int taker, long furthest, long limit) {
-        long mostFills = budget.wholeFillLimit(orders.accountId(taker));
-        CancelReason ended = whyNotFillable(instrument.book(), taker, furthest, limit, mostFills);
+    /** Cancels the orders beyond a band that would keep an aggressor from those behind. Returns why that stopped early, or null. */
+    private CancelReason clearBand(Instrument instrument, int taker, long limit, long mostOrders, long mostUnits) {
+        long seqBefore = events.eventSeq();
+        for (long met = 0; bands.isBlocked(instrument, taker, limit); met++) {
+            if (met == mostOrders || WorkBudget.units(events.eventSeq() - seqBefore, met) >= mostUnits) {
+                return CancelReason.FILL_LIMIT;
+            }
+            work++;
+            int maker = instrument.book().side(!orders.isBuy(taker)).firstOrder();
+            if (!links.keepApart(maker, taker) && !expireIfOverdue(maker)) {
+                links.withdrawKeepingStop(maker, CancelReason.PRICE_BAND);
+            }
+        }
+        return null;
+    }
+
+    private CancelReason matchWhole(
+            Instrument instrument, int taker, long furthest, long limit, long mostFills, long slices) {
+        CancelReason ended = whyNotFillable(instrument.book(), taker, furthest, limit, mostFills, slices);
         if (ended != null) {
             return ended;
         }
         searched = 0;
-        return match(instrument, taker, furthest, mostFills, Long.MAX_VALUE);
+        return match(instrument, taker, furthest, mostFills, Long.MAX_VALUE, slices);
     }
 
     /** Lets the remainder of a peg, or of a triggered order, wait outside the book. False for any other order. */
@@ -214,21 +242,24 @@ final class Executions {
         return true;
     }
 
-    private CancelReason whyNotFillable(OrderBook book, int taker, long furthest, long limit, long mostFills) {
+    private CancelReason whyNotFillable(
+            OrderBook book, int taker, long furthest, long limit, long mostFills, long slices) {
         long mostLevels = budget.isInForce() ? mostFills : Long.MAX_VALUE;
-        CancelReason reason = forecast.whyNotFillable(book, taker, furthest, mostFills, mostLevels);
+        CancelReason reason = forecast.whyNotFillable(book, taker, furthest, mostFills, mostLevels, slices);
         searched = forecast.visited();
         if (reason == null || furthest == limit) {
             return reason;
         }
-        boolean isForBand = forecast.whyNotFillable(book, taker, limit, mostFills, mostLevels) == null;
+        boolean isForBand = forecast.whyNotFillable(book, taker, limit, mostFills, mostLevels, slices) == null;
         searched = Math.max(searched, forecast.visited());
         return isForBand ? CancelReason.PRICE_BAND : reason;
     }
 
     /** Answers why the rest of the taker ends although more could trade, or null. */
-    private CancelReason match(Instrument instrument, int taker, long limit, long mostFills, long mostUnits) {
+    private CancelReason match(
+            Instrument instrument, int taker, long limit, long mostFills, long mostUnits, long slices) {
         long seqBefore = events.eventSeq();
+        long slicesLeft = slices;
         boolean buy = orders.isBuy(taker);
         OrderBook book = instrument.book();
         BookSide opposite = book.side(!buy);
@@ -256,14 +287,14 @@ final class Executions {
                 continue;
             }
             long price = opposite.bestPrice();
-            long quantity =
-                    Math.min(orders.leavesQty(taker), isSpent ? orders.leavesQty(maker) : terms.displayedQty(maker));
+            long offered = isSpent || slicesLeft <= 0 ? orders.leavesQty(maker) : terms.displayedQty(maker);
+            long quantity = Math.min(orders.leavesQty(taker), offered);
             fillResting(instrument, maker, quantity);
             orders.fill(taker, quantity);
             AggressorSide aggressor = buy ? AggressorSide.BUY : AggressorSide.SELL;
             effects.trade(
                     instrument, price, quantity, buy ? taker : maker, buy ? maker : taker, aggressor, isSelfTrade);
-            afterFill(book, maker);
+            slicesLeft -= afterFill(book, maker);
         }
         return null;
     }
@@ -330,51 +361,8 @@ final class Executions {
         live.recount(live.instruments().of(order), order);
     }
 
-    /**
-     * Lets both sides meet at one price, best first, while both have orders at it, and tells the result. Answers false if the
-     * budget has stopped it.
-     */
-    boolean uncross(Instrument instrument, long price, boolean isBySlices) {
-        volume.clear();
-        boolean isComplete = true;
-        long trades = 0;
-        int buy;
-        int sell;
-        while ((buy = firstAt(instrument, true, price)) != Orders.NONE
-                && (sell = firstAt(instrument, false, price)) != Orders.NONE) {
-            if (!budget.mayUncross()) {
-                isComplete = false;
-                break;
-            }
-            budget.onUncrossed();
-            if (links.keepApart(sell, buy) || !links.followPosition(buy) || !links.followPosition(sell)) {
-                continue;
-            }
-            // Small slices of two large icebergs would make trades without a bound.
-            long quantity = isBySlices && budget.allowsSlices(trades)
-                    ? Math.min(terms.displayedQty(buy), terms.displayedQty(sell))
-                    : Math.min(orders.leavesQty(buy), orders.leavesQty(sell));
-            if (!canPay(instrument, buy, price, quantity) || !canPay(instrument, sell, price, quantity)) {
-                continue;
-            }
-            fillResting(instrument, buy, quantity);
-            fillResting(instrument, sell, quantity);
-            effects.trade(
-                    instrument, price, quantity, buy, sell, AggressorSide.NONE, selfTrades.haveOneOwner(buy, sell));
-            afterFill(instrument.book(), buy);
-            afterFill(instrument.book(), sell);
-            volume.add(0, quantity);
-            trades++;
-        }
-        instrument.touched();
-        if (isComplete || trades > 0) {
-            events.auctionUncrossed(instrument, price, volume.saturated(), trades);
-        }
-        makerCancels.run();
-        return isComplete;
-    }
-
-    private void refuse(Instrument instrument, int order, CancelReason reason) {
+    /** Cancels an order that has failed a check, unless it is a stop that waits at a band instead. */
+    void refuse(Instrument instrument, int order, CancelReason reason) {
         if (bands.keepUnfunded(instrument, order, reason)) {
             instrument.touched();
         } else {
@@ -382,25 +370,7 @@ final class Executions {
         }
     }
 
-    /** An order that cannot leaves the auction. */
-    private boolean canPay(Instrument instrument, int order, long price, long quantity) {
-        CancelReason refused = checks.auctionFill(order, instrument, price, quantity);
-        if (refused != null) {
-            refuse(instrument, order, refused);
-        }
-        return refused == null;
-    }
-
-    private static int firstAt(Instrument instrument, boolean buy, long price) {
-        BookSide side = instrument.book().side(buy);
-        int level = instrument.marketOrders(buy);
-        if (level == Levels.NONE && side.isReachedBy(price)) {
-            level = side.best();
-        }
-        return level == Levels.NONE ? Orders.NONE : instrument.book().levels().head(level);
-    }
-
-    private void fillResting(Instrument instrument, int order, long quantity) {
+    void fillResting(Instrument instrument, int order, long quantity) {
         if (terms.has(order, Term.DISPLAY_QTY)) {
             terms.set(order, Term.DISPLAYED_QTY, Math.max(0, terms.displayedQty(order) - quantity));
         }
@@ -412,8 +382,8 @@ final class Executions {
         orders.fill(order, quantity);
     }
 
-    /** A resting order ends, or shows its next slice, or stays as it is. */
-    private void afterFill(OrderBook book, int order) {
+    /** A resting order ends, or shows its next slice, or stays as it is. Returns the number of new slices, 0 or 1. */
+    int afterFill(OrderBook book, int order) {
         if (orders.leavesQty(order) == 0) {
             live.retire(order);
         } else if (terms.displayedQty(order) == 0) {
@@ -421,6 +391,8 @@ final class Executions {
             book.rest(order);
             terms.standing(order, Standing.ACTIVE);
             events.orderRestated(order, orders.leavesQty(order), RestateReason.REFRESHED);
+            return 1;
         }
+        return 0;
     }
 }

@@ -29,6 +29,7 @@ final class FillForecast {
     private long open;
     private long missing;
     private long fillsLeft;
+    private long slicesLeft;
     private long visited;
 
     FillForecast(LiveOrders live, SelfTrades selfTrades, LinkedOrders links) {
@@ -41,11 +42,12 @@ final class FillForecast {
     }
 
     /** Null where enough would trade; else why the order is cancelled whole. */
-    CancelReason whyNotFillable(OrderBook book, int taker, long limit, long maxFills, long maxLevels) {
+    CancelReason whyNotFillable(OrderBook book, int taker, long limit, long maxFills, long maxLevels, long slices) {
         boolean isWhole = orders.timeInForce(taker) == TimeInForce.FOK;
         BookSide side = book.side(!orders.isBuy(taker));
         search++;
         fillsLeft = maxFills;
+        slicesLeft = slices;
         open = orders.leavesQty(taker);
         missing = isWhole ? open : Math.min(open, terms.get(taker, Term.MIN_QTY));
         visited = 0;
@@ -140,7 +142,7 @@ final class FillForecast {
 
     /** Answers whether something is left of the resting order. */
     private boolean fill(int taker, int maker, long slice) {
-        long quantity = Math.min(open, Math.min(slice, left(maker)));
+        long quantity = Math.min(open, slicesLeft > 0 ? Math.min(slice, left(maker)) : left(maker));
         open -= quantity;
         missing -= quantity;
         reduceOnly.foresee(maker, search, quantity);
@@ -150,6 +152,7 @@ final class FillForecast {
         }
         takeOff(maker, quantity);
         takeOffPartner(maker, links.reduces(maker) ? quantity : Long.MAX_VALUE);
+        slicesLeft -= left(maker) > 0 ? 1 : 0;
         return left(maker) > 0;
     }
 

@@ -206,14 +206,8 @@ public final class Instrument {
 
     void cleared(ClearedInstrument clearing) {
         cleared = clearing;
-        clearing.quotedBy(this::bestQuote);
-    }
-
-    /** Side 0 is the bid. A call phase has none, because its orders may be far from any price that will trade. */
-    private long bestQuote(int side) {
-        return isCall() || book.side(side == 0).isEmpty()
-                ? NO_PRICE
-                : book.side(side == 0).bestPrice();
+        // The orders of a call phase may be far from any price that will trade.
+        clearing.quotedBy(() -> isCall() ? null : book);
     }
 
     public boolean isDerivative() {

@@ -69,16 +69,36 @@ final class LinkedOrders {
         return isLeg(order) ? linked(order, Term.BRACKET_ORDER_ID) : Orders.NONE;
     }
 
+    /** The first leg of the bracket whose entry an order is, or {@link Orders#NONE}. */
+    int legOf(int order) {
+        return isLeg(order) ? Orders.NONE : linked(order, Term.BRACKET_ORDER_ID);
+    }
+
+    /** Whether an unfinished uncross still has to fill an order, or one that would end with the order. */
+    boolean isInUncross(int order) {
+        Uncrosses uncrosses = live.uncrosses();
+        if (!uncrosses.hasAny()) {
+            return false;
+        }
+        long price = uncrosses.firmPrice(live.instruments().of(order));
+        return uncrosses.canTrade(order, price)
+                || uncrosses.canTrade(partner(order), price)
+                || uncrosses.canTrade(entryOf(order), price);
+    }
+
     private int linked(int order, Term link) {
         long orderId = terms.get(order, link);
         return orderId == ABSENT ? Orders.NONE : live.find(orderId);
     }
 
+    boolean areLinked(int order, int other) {
+        long otherId = orders.orderId(other);
+        return terms.get(order, Term.OCO_ORDER_ID) == otherId || terms.get(order, Term.BRACKET_ORDER_ID) == otherId;
+    }
+
     /** Where two orders that meet are linked, cancels the first, and says so. */
     boolean keepApart(int cancelled, int other) {
-        long otherId = orders.orderId(other);
-        if (terms.get(cancelled, Term.OCO_ORDER_ID) != otherId
-                && terms.get(cancelled, Term.BRACKET_ORDER_ID) != otherId) {
+        if (!areLinked(cancelled, other)) {
             return false;
         }
         withdrawSparing(cancelled, CancelReason.OCO, other);
@@ -156,8 +176,12 @@ final class LinkedOrders {
                 if (orders.isLive(order)
                         && terms.standing(order) != Standing.HELD
                         && reducible(order, 0) < orders.leavesQty(order)) {
-                    shrinkOrCancel(order);
-                    changes++;
+                    if (isInUncross(order)) {
+                        live.uncrosses().waitingOf(order).followsPosition = true;
+                    } else {
+                        shrinkOrCancel(order);
+                        changes++;
+                    }
                 }
             }
         }
@@ -221,7 +245,7 @@ final class LinkedOrders {
     }
 
     /** The legs of a bracket are younger than its entry. */
-    private boolean isLeg(int order) {
+    boolean isLeg(int order) {
         long bracket = terms.get(order, Term.BRACKET_ORDER_ID);
         return terms.has(order, Term.OCO_ORDER_ID) || bracket != ABSENT && bracket < orders.orderId(order);
     }

@@ -63,7 +63,7 @@ public final class Listings {
         if (live.isMoneyHeld(instrument)) {
             return Problem.of(RejectReason.MONEY_HELD);
         }
-        if (instrument.unfinishedUncross() != null) {
+        if (instrument.unfinishedUncross() != null || live.uncrosses().hasWaiting(instrument)) {
             return Problem.of(RejectReason.WORK_PENDING);
         }
         InstrumentDefinition old = instrument.definition();
@@ -188,6 +188,7 @@ public final class Listings {
             instrument
                     .protection()
                     .references(next.nearestPrice(old.reference()), next.nearestPrice(old.staticReference()));
+            instrument.protection().anchored(old.isAnchored());
             events.protectionSet(instrument, instrument.protection());
             cycles.references().onProtection(instrument);
         }

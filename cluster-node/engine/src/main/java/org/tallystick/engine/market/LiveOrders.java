@@ -35,6 +35,7 @@ final class LiveOrders {
     private final OrderNames names;
     private final OrderIds byId;
     private final Expiries expiries;
+    private final Uncrosses uncrosses;
     private final IdCounter ids = new IdCounter();
     private final OrderQuotas shares;
     private final Limits limits;
@@ -67,6 +68,7 @@ final class LiveOrders {
         names = new OrderNames(orders, indexSeed);
         byId = new OrderIds(orders, indexSeed);
         expiries = new Expiries(orders, instruments);
+        uncrosses = new Uncrosses(this);
         reduceOnly = new ReduceOnlyOrders(orders);
         limits = new Limits(orders, byId, instruments, clock);
         makers = new MakerProtections(orders, clock, shares.quotas(), this::participantOfAccount);
@@ -88,6 +90,7 @@ final class LiveOrders {
         shares.quotas().follow(rules);
         shares.update();
         ledger.follow(rules);
+        uncrosses.follow(rules);
         instruments.ids().sparse(rules.has(Rules.Feature.CHANGES));
     }
 
@@ -187,6 +190,10 @@ final class LiveOrders {
 
     Expiries expiries() {
         return expiries;
+    }
+
+    Uncrosses uncrosses() {
+        return uncrosses;
     }
 
     /** Whether an order's time has come, but not its turn to expire. */
@@ -417,9 +424,9 @@ final class LiveOrders {
         return (orders.flags(order) & NewOrder.REDUCE_ONLY) != 0 && ledger.keepsStops();
     }
 
-    /** Whether long work must hear of the end of this order. */
+    /** Whether long work must hear of the end of this order, or an uncross may need the order. */
     boolean isAwaited(int order) {
-        return departures.visitsNext(order) || jobs.count() > 0;
+        return departures.visitsNext(order) || jobs.count() > 0 || uncrosses.hasAny();
     }
 
     private void unlist(int order) {

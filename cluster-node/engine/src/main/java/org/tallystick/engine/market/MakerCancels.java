@@ -50,7 +50,8 @@ final class MakerCancels {
         protection.closeWindow();
         int visits = findCovered(protection);
         for (int i = covered.size() - 1; i >= 0; i--) {
-            if (orders.isLive(covered.getInt(i))) {
+            if (orders.isLive(covered.getInt(i))
+                    && !cancellations.postpone(covered.getInt(i), CancelReason.MMP_TRIGGERED)) {
                 cancel(covered.getInt(i));
             }
         }
@@ -79,7 +80,7 @@ final class MakerCancels {
     }
 
     /** A stop-loss stays. An entry must not go on trading without its legs. */
-    private void cancel(int order) {
+    void cancel(int order) {
         int entry = cancellations.links().entryOf(order);
         cancellations.links().withdrawKeepingStop(order, CancelReason.MMP_TRIGGERED);
         if (entry != Orders.NONE) {

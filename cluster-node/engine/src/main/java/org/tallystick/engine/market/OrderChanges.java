@@ -47,7 +47,11 @@ final class OrderChanges {
             events.orderChangeRejected(request, ChangeKind.CANCEL, reason);
             return reason;
         }
-        cancellations.withdraw(order, CancelReason.REQUESTED);
+        if (cancellations.postpone(order, CancelReason.REQUESTED)) {
+            events.orderStatus(order);
+        } else {
+            cancellations.withdraw(order, CancelReason.REQUESTED);
+        }
         return NONE;
     }
 
@@ -61,12 +65,21 @@ final class OrderChanges {
             events.orderChangeRejected(request, ChangeKind.REDUCE, reason);
             return reason;
         }
-        if (request.quantity >= orders.leavesQty(order)) {
-            cancellations.withdraw(order, CancelReason.REDUCED_TO_ZERO);
+        if (cancellations.links().isInUncross(order)) {
+            live.uncrosses().waitingOf(order).reduce(request.quantity);
+            events.orderStatus(order);
         } else {
-            reduce(order, request.quantity);
+            reduceOrEnd(order, request.quantity);
         }
         return NONE;
+    }
+
+    void reduceOrEnd(int order, long quantity) {
+        if (quantity >= orders.leavesQty(order)) {
+            cancellations.withdraw(order, CancelReason.REDUCED_TO_ZERO);
+        } else {
+            reduce(order, quantity);
+        }
     }
 
     /** Takes off less than is open. */

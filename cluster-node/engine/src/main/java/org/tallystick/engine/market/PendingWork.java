@@ -28,6 +28,11 @@ final class PendingWork {
     private final IntArrayList visiting = new IntArrayList();
     private final ArrayDeque<LongWork> queue = new ArrayDeque<>();
 
+    /** The work that has skipped an order in this step, and begins again in a later one. */
+    private final ArrayDeque<LongWork> repeating = new ArrayDeque<>();
+
+    private boolean hasSkipped;
+
     /** Cancels on disconnect that are pending, by session; looked up, and never walked through. */
     private final Int2ObjectHashMap<DisconnectCancel> disconnects = new Int2ObjectHashMap<>();
 
@@ -125,13 +130,13 @@ final class PendingWork {
         for (; order != Orders.NONE && visiting.size() < visits; order = work.after(order)) {
             visiting.addInt(order);
         }
+        hasSkipped = false;
         for (int i = 0; i < visiting.size(); i++) {
-            if (orders.isLive(visiting.getInt(i)) && work.reaches(visiting.getInt(i))) {
-                work.end(visiting.getInt(i));
-                work.affected++;
+            if (orders.isLive(visiting.getInt(i))) {
+                end(work, visiting.getInt(i));
             }
         }
-        if (order == Orders.NONE) {
+        if (order == Orders.NONE && !hasSkipped) {
             work.finish();
         } else {
             queue.add(work);
@@ -149,24 +154,39 @@ final class PendingWork {
                 work.started = true;
                 next = work.first();
             }
+            hasSkipped = false;
             while (next != Orders.NONE && budget > 0) {
                 budget--;
-                visit(work, next);
+                if (!end(work, next)) {
+                    next = work.after(next);
+                }
             }
-            if (next == Orders.NONE) {
+            if (hasSkipped) {
+                next = Orders.NONE;
+                work.started = false;
+                repeating.add(queue.remove());
+            } else if (next == Orders.NONE) {
                 queue.remove();
                 work.finish();
             }
         }
+        while (!repeating.isEmpty()) {
+            queue.add(repeating.remove());
+        }
     }
 
-    private void visit(LongWork work, int order) {
-        if (work.reaches(order)) {
-            work.end(order);
-            work.affected++;
-        } else {
-            next = work.after(order);
+    /** Ends an order that the work reaches, unless an unfinished uncross needs the order. Returns whether it has ended. */
+    private boolean end(LongWork work, int order) {
+        if (!work.reaches(order)) {
+            return false;
         }
+        if (cancellations.links().isInUncross(order)) {
+            hasSkipped = true;
+            return false;
+        }
+        work.end(order);
+        work.affected++;
+        return true;
     }
 
     /** Called before an order leaves its place: an expiry walks on. */

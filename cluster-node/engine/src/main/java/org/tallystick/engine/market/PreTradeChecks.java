@@ -235,12 +235,34 @@ public final class PreTradeChecks {
         return statedPrice == NewOrder.ABSENT;
     }
 
-    /** An order that has waited for an uncross without a limit is about to trade. Returns the reason to cancel it instead, or null. */
-    CancelReason auctionFill(int order, Instrument instrument, long price, long quantity) {
-        boolean isFunded = instrument.cleared() == null
+    /** Whether an order in an auction holds the money or the margin for its fills, or needs none. */
+    boolean isFunded(int order, Instrument instrument) {
+        return instrument.cleared() == null
                 || orders.price(order) != Instrument.NO_PRICE
                 || !instrument.isDerivative() && !orders.isBuy(order);
-        if (isFunded) {
+    }
+
+    /**
+     * Checks an account's unfunded market orders of one side as one new order, with their total quantity and common flags. Returns
+     * the reason why that fails at every price, or null. {@link #worstPrice} then has the limit up to which it passes.
+     */
+    CancelReason auctionOrders(int order, Instrument instrument, long quantity, int flags) {
+        describeLive(order, orders.sessionId(order));
+        describe(Way.ACTIVATED, Standing.ACTIVE, Instrument.NO_PRICE, quantity);
+        candidate.order = Orders.NONE;
+        candidate.flags = flags;
+        candidate.limit = Instrument.NO_PRICE;
+        Refusal refusal = funds.check(candidate, instrument.cleared(), instrument.furthestPrice(!orders.isBuy(order)));
+        return refusal == null ? null : refusal.cancel();
+    }
+
+    long worstPrice() {
+        return candidate.price;
+    }
+
+    /** An order that has waited for an uncross without a limit is about to trade. Returns the reason to cancel it instead, or null. */
+    CancelReason auctionFill(int order, Instrument instrument, long price, long quantity) {
+        if (isFunded(order, instrument)) {
             return null;
         }
         describeLive(order, orders.sessionId(order));

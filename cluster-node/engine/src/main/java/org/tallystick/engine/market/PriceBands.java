@@ -1,8 +1,10 @@
 package org.tallystick.engine.market;
 
 import org.tallystick.codecs.PriceProtection;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Standing;
@@ -18,6 +20,7 @@ final class PriceBands {
     private final Timetable timetable;
     private final MarketEvents events;
     private long auctions;
+    private boolean keepsBooksOpen;
 
     PriceBands(LiveOrders live, PreTradeChecks checks, Timetable timetable, MarketEvents events) {
         this.live = live;
@@ -25,6 +28,10 @@ final class PriceBands {
         this.timetable = timetable;
         this.events = events;
         orders = live.orders();
+    }
+
+    void follow(Rules rules) {
+        keepsBooksOpen = rules.has(Rules.Feature.OPEN_BOOKS);
     }
 
     /** The volatility auctions that it has started. */
@@ -45,21 +52,33 @@ final class PriceBands {
         long lower = hasReference ? protection.band(false) : protection.bandAround(best, false);
         long upper = hasReference ? protection.band(true) : protection.bandAround(best, true);
         // Where the best price is beyond the other edge, the aggressor may not even trade there. A liquidation may, or
-        // one
-        // forgotten order would have traders deleveraged beside a deep book.
+        // one forgotten order would have traders deleveraged beside a deep book.
         if ((buy ? best < lower : best > upper) && !isLiquidation(taker)) {
             return Instrument.NO_PRICE;
         }
         return buy ? Math.min(limit, upper) : Math.max(limit, lower);
     }
 
+    /** Whether an aggressor must first cancel the best opposite order, which is beyond a band in the aggressor's favour. */
+    boolean isBlocked(Instrument instrument, int taker, long limit) {
+        return keepsBooksOpen
+                && !instrument.hasVolatilityAuctions()
+                && furthestPrice(instrument, taker, limit) == Instrument.NO_PRICE;
+    }
+
     private boolean isLiquidation(int order) {
         return orders.accountId(order) == Contract.HOUSE && live.ledger().isFair();
     }
 
-    /** Returns why the rest of the taker ends, or null where it joins the auction or waits. Pegs follow when it is settled. */
-    CancelReason stop(Instrument instrument, int taker) {
-        if (!instrument.hasVolatilityAuctions() || isLiquidation(taker)) {
+    /**
+     * Returns why the rest of the taker ends, or null where it joins the auction or waits. Pegs follow when it is settled.
+     *
+     * @param isMoved whether the exchange has moved the taker, and no request
+     */
+    CancelReason stop(Instrument instrument, int taker, boolean isMoved) {
+        // An auction parks a peg, which would start the next auction as soon as trading resumes.
+        boolean isRepegged = keepsBooksOpen && isMoved && orders.ordType(taker) == OrdType.PEGGED;
+        if (!instrument.hasVolatilityAuctions() || isLiquidation(taker) || isRepegged) {
             return keep(instrument, taker) ? null : CancelReason.PRICE_BAND;
         }
         long price = instrument.book().side(!orders.isBuy(taker)).bestPrice();
@@ -134,12 +153,14 @@ final class PriceBands {
                 : order;
     }
 
-    /** Whether the best opposite price is outside the bands. */
+    /** Whether the best opposite price is worse than the bands. Older rules also count a price beyond them in the order's favour. */
     private boolean facesBand(Instrument instrument, int order) {
         BookSide opposite = instrument.book().side(!orders.isBuy(order));
-        return instrument.protection() != null
-                && !opposite.isEmpty()
-                && furthestPrice(instrument, order, opposite.bestPrice()) != opposite.bestPrice();
+        if (instrument.protection() == null || opposite.isEmpty()) {
+            return false;
+        }
+        long furthest = furthestPrice(instrument, order, opposite.bestPrice());
+        return furthest == Instrument.NO_PRICE ? !keepsBooksOpen : furthest != opposite.bestPrice();
     }
 
     /**

@@ -48,6 +48,9 @@ final class Quotes {
         if (problem != null) {
             return problem;
         }
+        if (live.uncrosses().hasAny() && changesUncross(quote)) {
+            return Problem.of(RejectReason.WORK_PENDING);
+        }
         accepted.clear();
         hasBreach = false;
         quote.breach.clear();
@@ -89,17 +92,35 @@ final class Quotes {
                 : null;
     }
 
-    private void apply(MassQuote quote, int bid) {
+    /** The report of a mass quote tells its sender that the old sides are gone, so their cancels cannot wait. */
+    private boolean changesUncross(MassQuote quote) {
+        for (int side = 0; side < 2 * quote.count; side++) {
+            int old = oldSide(quote, side);
+            if (old != Orders.NONE
+                    && cancellations.links().isInUncross(old)
+                    && !(isKept(quote, side, old, faultOfBoth(quote, side - side % 2))
+                            && quote.quantities[side] == orders.leavesQty(old))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private RejectReason faultOfBoth(MassQuote quote, int bid) {
         int ask = bid + 1;
         boolean isCrossed = quote.isStated(bid)
                 && quote.isStated(ask)
                 && quote.prices[ask] != NewOrder.ABSENT
                 && quote.prices[bid] >= quote.prices[ask];
         boolean isRepeated = isRepeated(quote, bid / 2) && live.instruments().get(quote.instrumentIds[bid / 2]) != null;
-        RejectReason ofBoth =
-                isRepeated ? RejectReason.DUPLICATE_ID : isCrossed ? RejectReason.QUOTE_CROSSED : RejectReason.NONE;
-        boolean isBidKept = keepOrCancel(quote, bid, isRepeated || isCrossed);
-        boolean isAskKept = keepOrCancel(quote, ask, isRepeated || isCrossed);
+        return isRepeated ? RejectReason.DUPLICATE_ID : isCrossed ? RejectReason.QUOTE_CROSSED : RejectReason.NONE;
+    }
+
+    private void apply(MassQuote quote, int bid) {
+        int ask = bid + 1;
+        RejectReason ofBoth = faultOfBoth(quote, bid);
+        boolean isBidKept = keepOrCancel(quote, bid, ofBoth);
+        boolean isAskKept = keepOrCancel(quote, ask, ofBoth);
         if (!isBidKept && quote.isStated(bid)) {
             enter(quote, bid, ofBoth);
         }
@@ -112,20 +133,28 @@ final class Quotes {
         return MassQuote.sideOf(side) == Side.BUY ? quote.flags & ~NewOrder.SHORT_SALE : quote.flags;
     }
 
-    private boolean keepOrCancel(MassQuote quote, int side, boolean isRejected) {
-        int old = live.findQuote(quote.accountId, quote.instrumentIds[side / 2], side % 2);
-        if (old == Orders.NONE) {
-            return false;
-        }
+    private int oldSide(MassQuote quote, int side) {
+        return live.findQuote(quote.accountId, quote.instrumentIds[side / 2], side % 2);
+    }
+
+    private boolean isKept(MassQuote quote, int side, int old, RejectReason ofBoth) {
         long quantity = quote.quantities[side];
-        boolean isKept = !isRejected
+        return ofBoth == RejectReason.NONE
                 && quantity > 0
                 && quantity <= orders.leavesQty(old)
                 && live.instruments().of(old).isOnLot(quantity)
                 && quote.prices[side] == orders.price(old)
                 && flagsOf(quote, side) == (orders.flags(old) & ~NewOrder.QUOTE)
                 && quote.sessionId == orders.sessionId(old);
-        if (!isKept) {
+    }
+
+    private boolean keepOrCancel(MassQuote quote, int side, RejectReason ofBoth) {
+        int old = oldSide(quote, side);
+        if (old == Orders.NONE) {
+            return false;
+        }
+        long quantity = quote.quantities[side];
+        if (!isKept(quote, side, old, ofBoth)) {
             cancellations.withdraw(old, CancelReason.QUOTE_REPLACED);
             return false;
         }

@@ -2,6 +2,7 @@ package org.tallystick.engine.market;
 
 import org.tallystick.codecs.PriceProtection;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.Ledger;
 
 /** Sets the prices around which collar and bands lie. Those of a derivative follow its anchor. */
@@ -21,25 +22,52 @@ final class ReferencePrices {
         wakeStops(instrument);
     }
 
-    /** A derivative has accepted an index or a given mark price. */
-    void onAnchor(Instrument instrument) {
+    /**
+     * The ticks by which an operator's reference price lies above the anchor, or 0 if the next anchor ends that price. Call this
+     * before the anchor changes.
+     */
+    long distance(Instrument instrument, boolean isForIndex) {
         PriceProtection protection = instrument.protection();
-        long anchor = anchorOf(instrument);
-        if (ledger.isFair()
-                && protection != null
-                && (protection.reference() != anchor
-                        || protection.staticReference() != anchor
-                        || protection.isAnchored() != isAnchored(instrument))) {
-            set(instrument, anchor);
+        if (protection == null || !ledger.keepsPricesLive() || protection.staticReference() == Instrument.NO_PRICE) {
+            return 0;
+        }
+        ClearedInstrument cleared = instrument.cleared();
+        long reference = cleared.ticks(protection.staticReference());
+        boolean isOperators = protection.isAnchored()
+                || isForIndex
+                        && protection.staticReference() == instrument.given().price();
+        if (!isOperators || reference == cleared.guard().anchor) {
+            return 0;
+        }
+        // A new basis is meant to replace the distance, not to add to it.
+        boolean isFromIndex = cleared.isProtected() && !cleared.guard().isMarkGiven;
+        return reference - (isFromIndex ? cleared.withBasis(cleared.prices().index) : cleared.guard().anchor);
+    }
+
+    /** A derivative has accepted an index or a given mark price. {@code distance} is from {@link #distance}. */
+    void onAnchor(Instrument instrument, long distance) {
+        PriceProtection protection = instrument.protection();
+        if (!ledger.isFair() || protection == null) {
+            return;
+        }
+        ClearedInstrument cleared = instrument.cleared();
+        long anchor = cleared.guard().anchor;
+        boolean hasCaughtUp = distance == 0
+                || Math.abs(cleared.ticks(protection.staticReference()) - anchor) <= Math.abs(distance) / 4;
+        long price = cleared.price(hasCaughtUp ? anchor : cleared.worsen(anchor, distance > 0, Math.abs(distance)));
+        if (protection.reference() != price
+                || protection.staticReference() != price
+                || protection.isAnchored() != isAnchored(instrument)) {
+            set(instrument, price);
         }
     }
 
     /** Collar and bands were set or removed, or the rules were upgraded. */
     void onProtection(Instrument instrument) {
-        if (instrument.protection() != null
-                && isAnchored(instrument)
-                && !instrument.cleared().prices().isExpired) {
-            set(instrument, anchorOf(instrument));
+        PriceProtection protection = instrument.protection();
+        if (protection != null && isAnchored(instrument) && !instrument.cleared().prices().isExpired) {
+            boolean keepsPrice = ledger.keepsPricesLive() && protection.isAnchored();
+            set(instrument, keepsPrice ? protection.staticReference() : anchorOf(instrument));
         } else {
             wakeStops(instrument);
         }

@@ -1,6 +1,7 @@
 package org.tallystick.engine.market;
 
 import org.agrona.collections.IntArrayList;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.types.CancelReason;
@@ -26,6 +27,11 @@ import org.tallystick.engine.request.Problem;
  */
 public final class SettlementCycles {
     private static final String PRICE = "price";
+
+    /** The price guard takes a funding rate above this, with nine decimals, for a typing error, unless one step pays it. */
+    private static final long HIGHEST_USUAL_RATE = 7_500_000;
+
+    private static final long MOST_FUNDING_PARTS = 8;
     private static final Problem NO_PRICE = Problem.of(RejectReason.NO_REFERENCE_PRICE);
     private static final Problem WRONG_PHASE = Problem.of(RejectReason.NOT_ALLOWED_IN_PHASE);
     private static final Problem NO_PERPETUAL = new Problem(RejectReason.UNSUPPORTED, "instrumentId");
@@ -121,6 +127,12 @@ public final class SettlementCycles {
         long ticks = cleared.ticks(price);
         problem = checkJump(
                 cleared, cleared.guard().anchor, kind == OutsidePrice.INDEX ? cleared.withBasis(ticks) : ticks);
+        // Without an index, trading can carry the mark price far from the last price that was given.
+        if (kind == OutsidePrice.FINAL
+                && live.ledger().measuresGuards()
+                && checkJump(cleared, cleared.prices().mark, ticks) == null) {
+            return null;
+        }
         if (problem != null) {
             cleared.holdPrice(kind, ticks);
             events.priceHeld(cleared);
@@ -152,19 +164,40 @@ public final class SettlementCycles {
         long ticks = cleared.ticks(price);
         if (kind == OutsidePrice.FINAL) {
             expireAt(instrument, price);
-        } else if (kind == OutsidePrice.MARK) {
+            return;
+        }
+        long distance = references.distance(instrument, kind == OutsidePrice.INDEX);
+        boolean wasMarkGiven = cleared.guard().isMarkGiven;
+        cleared.guard().isMarkGiven = kind == OutsidePrice.MARK && live.ledger().keepsPricesLive();
+        if (kind == OutsidePrice.MARK) {
             cleared.anchor(ticks);
-            references.onAnchor(instrument);
+            references.onAnchor(instrument, distance);
             runCycle(instrument, ticks, MarkKind.GIVEN);
         } else {
             cleared.index(ticks);
             events.indexSet(cleared);
-            references.onAnchor(instrument);
-            long mark = cleared.withinBand(cleared.prices().mark);
+            references.onAnchor(instrument, distance);
+            long mark = !wasMarkGiven && isMarkedByIndex(instrument)
+                    ? median(instrument)
+                    : cleared.withinBand(cleared.prices().mark);
             if (mark != cleared.prices().mark) {
                 runCycle(instrument, mark, MarkKind.INDEX);
             }
         }
+    }
+
+    /** Whether a mark price that nobody updates would count as a premium in scheduled funding. */
+    private boolean needsLiveMark(ClearedInstrument cleared) {
+        return live.ledger().keepsPricesLive()
+                && cleared.isProtected()
+                && cleared.settlementTerms().fundingIntervalMs() > 0;
+    }
+
+    private boolean isMarkedByIndex(Instrument instrument) {
+        return needsLiveMark(instrument.cleared())
+                && instrument.cleared().contract().terms().markIntervalMs() == ClearingTerms.ABSENT
+                && instrument.phase() == TradingPhase.CONTINUOUS
+                && !live.isBehind(instrument);
     }
 
     public Problem replaceTerms(Instrument instrument, MarginTerms terms) {
@@ -237,15 +270,14 @@ public final class SettlementCycles {
         return reason == RejectReason.NONE ? null : new Problem(reason, PRICE);
     }
 
-    private static long median(Instrument instrument) {
+    private long median(Instrument instrument) {
         ClearedInstrument cleared = instrument.cleared();
         ClearedInstrument.Prices prices = cleared.prices();
         OrderBook book = instrument.book();
-        long bid =
-                book.bids().isEmpty() ? prices.mark : cleared.ticks(book.bids().bestPrice());
-        long ask =
-                book.asks().isEmpty() ? prices.mark : cleared.ticks(book.asks().bestPrice());
-        long last = prices.lastTrade == ClearedInstrument.NO_TICKS ? prices.mark : prices.lastTrade;
+        long missing = needsLiveMark(cleared) ? cleared.guard().anchor : prices.mark;
+        long bid = book.bids().isEmpty() ? missing : cleared.ticks(book.bids().bestPrice());
+        long ask = book.asks().isEmpty() ? missing : cleared.ticks(book.asks().bestPrice());
+        long last = prices.lastTrade == ClearedInstrument.NO_TICKS ? missing : prices.lastTrade;
         return cleared.withinBand(Math.max(Math.min(bid, ask), Math.min(Math.max(bid, ask), last)));
     }
 
@@ -342,14 +374,24 @@ public final class SettlementCycles {
         boolean isGuarded = rate != NewOrder.ABSENT
                 && cleared.guard().maxJump != NewOrder.ABSENT
                 && live.ledger().isFair();
-        if (isGuarded && Math.abs(rate) > cleared.funding().highestRate()) {
-            return new Problem(
-                    RejectReason.PRICE_JUMP,
-                    "rate",
-                    Long.signum(rate) * cleared.funding().highestRate());
+        long parts = 1;
+        if (isGuarded) {
+            long ofPart = cleared.funding().highestRate();
+            long highest = live.ledger().measuresGuards()
+                    ? Math.max(ofPart, Math.min(HIGHEST_USUAL_RATE, MOST_FUNDING_PARTS * ofPart))
+                    : ofPart;
+            if (Math.abs(rate) > highest) {
+                return new Problem(RejectReason.PRICE_JUMP, "rate", Long.signum(rate) * highest);
+            }
+            parts = rate == 0 ? 1 : (Math.abs(rate) - 1) / ofPart + 1;
         }
-        settlement.beginFunding(cleared, rate, NewOrder.ABSENT);
-        finishCycle(instrument);
+        // Every account can pay a step, and each cycle restores that cover.
+        for (long left = rate; parts > 0; parts--) {
+            long part = left / parts;
+            settlement.beginFunding(cleared, part, NewOrder.ABSENT);
+            finishCycle(instrument);
+            left -= part;
+        }
         return null;
     }
 

@@ -1,5 +1,7 @@
 package org.tallystick.engine.market;
 
+import java.util.ArrayDeque;
+import java.util.Queue;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TimeInForce;
@@ -25,6 +27,8 @@ final class SpecialOrders {
 
     /** Null unless timer events continue an uncross. */
     Uncrosses.Unfinished uncross;
+
+    final Queue<Uncrosses.WaitingChange> waitingChanges = new ArrayDeque<>(0);
 
     /** Matching was interrupted, and this transaction is not settled yet. */
     boolean isInterrupted;

@@ -204,11 +204,12 @@ final class TermRules {
         };
         long shown = terms.get(Term.DISPLAYED_QTY);
         boolean awaitsStop = standing == Standing.HELD && type == OrdType.TRAILING_STOP && !terms.has(Term.STOP_PRICE);
+        boolean isFunded = standing == Standing.IN_AUCTION && state.price != ABSENT;
         return canStand
                 && type != OrdType.DARK
                 && terms.text.isPrintable()
                 && checkPresence(state, canRest) == NONE
-                && isPriceIf(OrderRules.hasLimit(type) && standing != Standing.PARKED, state.price, instrument)
+                && isPriceIf(isFunded || OrderRules.hasLimit(type) && standing != Standing.PARKED, state.price, instrument)
                 && isPriceIf(OrderRules.isStop(type) && !awaitsStop, terms.get(Term.STOP_PRICE), instrument)
                 && isPriceIf(terms.has(Term.PEG_LIMIT), terms.get(Term.PEG_LIMIT), instrument)
                 && (terms.has(Term.DISPLAY_QTY) ? shown > 0 && shown <= terms.get(Term.DISPLAY_QTY) : shown == ABSENT);

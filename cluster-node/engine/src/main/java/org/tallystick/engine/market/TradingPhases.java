@@ -2,6 +2,7 @@ package org.tallystick.engine.market;
 
 import static org.tallystick.codecs.types.RejectReason.NONE;
 
+import java.util.List;
 import org.agrona.collections.IntArrayList;
 import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.Rules;
@@ -35,13 +36,16 @@ public final class TradingPhases {
     private final MarketEvents events;
     private final WorkBudget budget;
     private final Uncrosses uncrosses;
-    private final EquilibriumPrice auction = new EquilibriumPrice();
+    private final Allocation allocation;
+    private final EquilibriumPrice auction;
     private final IntArrayList auctionOrders = new IntArrayList();
     private long indicativeBudget;
 
     TradingPhases(
             LiveOrders live,
             Executions executions,
+            Allocation allocation,
+            EquilibriumPrice auction,
             Cancellations cancellations,
             Pegs pegs,
             PendingWork work,
@@ -49,7 +53,9 @@ public final class TradingPhases {
             WorkBudget budget,
             MarketEvents events) {
         this.budget = budget;
-        uncrosses = new Uncrosses(live);
+        this.allocation = allocation;
+        this.auction = auction;
+        uncrosses = live.uncrosses();
         this.timetable = timetable;
         this.instruments = live.instruments();
         this.live = live;
@@ -106,6 +112,10 @@ public final class TradingPhases {
     /** The caller updates the timetable. */
     void enter(Instrument instrument, TradingPhase phase, PhaseReason reason) {
         Uncrosses.Unfinished abandoned = uncrosses.remove(instrument);
+        if (abandoned != null) {
+            allocation.unfund(instrument, true);
+            allocation.unfund(instrument, false);
+        }
         TradingPhase previous = instrument.phase();
         if (instrument.schedule() != null) {
             instrument.schedule().cancelAuctionEnd();
@@ -139,32 +149,50 @@ public final class TradingPhases {
 
     /** Uncrosses, then begins a phase; beyond the budget, timer events do. Unless an operator asks, the caller updates the timetable. */
     void leaveCall(Instrument instrument, TradingPhase next, PhaseReason reason) {
-        uncrossBefore(instrument, NewOrder.ABSENT, true, next, reason);
+        uncrossBefore(instrument, NewOrder.ABSENT, null, next, reason);
     }
 
     /** Continues the unfinished uncrosses, as far as the step reaches. Answers whether there were any. */
     boolean continueUncrosses() {
-        boolean hasAny = uncrosses.above(0) != null;
+        boolean hasAny = false;
         long before = events.eventSeq();
         for (Instrument each = uncrosses.above(0); each != null; each = uncrosses.above(each.id())) {
             Uncrosses.Unfinished rest = uncrosses.remove(each);
-            if (isBehind(each) || isMoneyHeld(each) || !budget.isWithinStep(before)) {
+            if (rest == null && !uncrosses.hasWaiting(each)) {
+                continue;
+            }
+            hasAny = true;
+            if (!uncrosses.areFirm() && isBehind(each) || isMoneyHeld(each) || !budget.isWithinStep(before)) {
                 uncrosses.suspend(each, rest);
+            } else if (rest == null) {
+                finishAbandoned(each);
             } else {
-                uncrossBefore(each, rest.price(), false, rest.next(), rest.reason());
+                uncrossBefore(each, rest.price(), rest, rest.next(), rest.reason());
                 timetable.update(each);
             }
         }
         return hasAny;
     }
 
+    /** A halt leaves the waiting changes to the timer, because the reports of its own transaction would also go to the operator. */
+    private void finishAbandoned(Instrument instrument) {
+        budget.beginUncross();
+        if (!allocation.applyWaiting(instrument)) {
+            uncrosses.suspend(instrument, null);
+        }
+    }
+
     Uncrosses uncrosses() {
         return uncrosses;
     }
 
-    /** Where a phase follows, it uncrosses until the book is not crossed: the cancels of linked orders may leave it so. */
+    /**
+     * Where a phase follows, it uncrosses until the book is not crossed: orders that drop out may leave it so.
+     *
+     * @param rest the uncross that this continues, or null
+     */
     private void uncrossBefore(
-            Instrument instrument, long firstPrice, boolean isNew, TradingPhase next, PhaseReason reason) {
+            Instrument instrument, long firstPrice, Uncrosses.Unfinished rest, TradingPhase next, PhaseReason reason) {
         budget.beginUncross();
         if (instrument.isCall()) {
             pegs.parkAll(instrument);
@@ -172,17 +200,25 @@ public final class TradingPhases {
         int uncrossed = 0;
         do {
             boolean isSearched = uncrossed < MOST_SEARCHES;
-            long price = isSearched
-                    ? priceOf(instrument, uncrossed == 0 ? firstPrice : NewOrder.ABSENT)
-                    : instrument.book().asks().bestPrice();
-            if (price == Instrument.NO_PRICE) {
+            boolean isContinued = rest != null && (uncrossed == 0 || !uncrosses.areFirm());
+            long price = firstPrice;
+            boolean isCrossed = true;
+            if (!isSearched) {
+                price = instrument.book().asks().bestPrice();
+            } else if (!isContinued || !uncrosses.areFirm()) {
+                price = prepare(instrument, uncrossed == 0 ? firstPrice : NewOrder.ABSENT);
+                isCrossed = price != Instrument.NO_PRICE || uncrosses.areFirm() && auction.isCrossed;
+            }
+            if (!isCrossed) {
                 events.auctionUncrossed(instrument, Instrument.NO_PRICE, 0, 0);
-            } else if (!executions.uncross(instrument, price, isNew)) {
-                uncrosses.suspend(instrument, new Uncrosses.Unfinished(price, next, reason));
+            } else if (!allocation.uncross(instrument, price, isContinued ? rest.slices() : budget.uncrossSlices())) {
+                uncrosses.suspend(instrument, new Uncrosses.Unfinished(price, allocation.slicesLeft(), next, reason));
+                executions.makerCancels().run();
                 // It runs no cascade now, and the range of its trades is no part of the state.
                 trailingStops.trail(instrument);
                 return;
             }
+            executions.makerCancels().run();
             if (isSearched) {
                 reviewAuctionOrders(instrument, true);
             }
@@ -199,10 +235,20 @@ public final class TradingPhases {
         }
     }
 
-    /** The stated price, or else the computed one; {@link Instrument#NO_PRICE} where nothing can trade at any price. */
-    private long priceOf(Instrument instrument, long stated) {
+    /**
+     * Returns the stated price, or else the computed one, and funds the market orders at that price. Returns
+     * {@link Instrument#NO_PRICE} if nothing can trade.
+     */
+    private long prepare(Instrument instrument, long stated) {
         auction.find(instrument);
-        return stated == NewOrder.ABSENT || auction.price == Instrument.NO_PRICE ? auction.price : stated;
+        boolean isStated = stated != NewOrder.ABSENT && auction.isCrossed;
+        long price = isStated ? stated : auction.price;
+        List<UnfundedOrders.Entry> unfunded = auction.unfunded();
+        for (int i = 0; price != Instrument.NO_PRICE && i < unfunded.size(); i++) {
+            UnfundedOrders.Entry entry = unfunded.get(i);
+            allocation.fund(instrument, entry, isStated ? entry.canPay(price) : !entry.isLeftOut, price);
+        }
+        return price;
     }
 
     public void halt(Instrument instrument) {
@@ -281,7 +327,7 @@ public final class TradingPhases {
                 return reason;
             }
         }
-        uncrossBefore(instrument, price, true, TradingPhase.NULL_VAL, PhaseReason.NULL_VAL);
+        uncrossBefore(instrument, price, null, TradingPhase.NULL_VAL, PhaseReason.NULL_VAL);
         return NONE;
     }
 

@@ -1,6 +1,7 @@
 package org.tallystick.engine.market;
 
 import org.agrona.collections.Long2LongCounterMap;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.engine.index.IdSet;
 
@@ -20,6 +21,7 @@ public final class WorkBudget {
     /** An order that must trade whole cannot stop halfway, so each of its fills is reserved at the most that it can cost. */
     private static final long UNITS_OF_A_FILL = 32;
 
+    private static final long MOST_SLICES = 256;
     private static final long STEPS_OF_A_BURST = 10;
     private static final long TURNS_TOGETHER = 5;
     private static final long UNLIMITED = Long.MAX_VALUE / 2;
@@ -30,6 +32,7 @@ public final class WorkBudget {
     private Charges charges = (participantId, units) -> {};
 
     private boolean isInForce;
+    private boolean boundsSlices;
     private long maxFills;
     private long step;
     private long refills;
@@ -103,8 +106,9 @@ public final class WorkBudget {
         return isInForce;
     }
 
-    void enforce(boolean isOn) {
-        isInForce = isOn;
+    void follow(Rules rules, boolean isTimerClock) {
+        isInForce = isTimerClock && rules.has(Rules.Feature.WORK_BUDGET);
+        boundsSlices = isTimerClock && rules.has(Rules.Feature.OPEN_BOOKS);
         refills++;
     }
 
@@ -123,9 +127,21 @@ public final class WorkBudget {
         return Math.max(maxFills, STEPS_OF_A_BURST * step) + step;
     }
 
-    /** Whether icebergs in an uncross that has made so many trades still trade slice by slice, where there is no budget. */
-    boolean allowsSlices(long trades) {
-        return trades < maxFills;
+    /** The slices that an uncross refreshes before it takes icebergs whole. Older rules count its trades instead. */
+    long uncrossSlices() {
+        return boundsSlices ? step : maxFills;
+    }
+
+    /**
+     * The slices that an aggressor refreshes before it takes icebergs whole. Slices get only one step of the budget, so that
+     * they never end an order, and a stop that waits always gets past an iceberg.
+     */
+    long sliceLimit(int accountId, long mostFills) {
+        if (!boundsSlices) {
+            return UNLIMITED;
+        }
+        long used = Math.max(0, (isInTurn() ? turn() : allowance()) - unitLimit(accountId));
+        return Math.min(Math.min(MOST_SLICES, mostFills / 2), (step - used) / UNITS_OF_A_FILL);
     }
 
     void beginTimer() {

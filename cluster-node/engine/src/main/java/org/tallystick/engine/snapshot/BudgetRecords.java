@@ -12,6 +12,10 @@ import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
 import org.tallystick.codecs.snapshot.MessageHeaderEncoder;
 import org.tallystick.codecs.snapshot.UncrossRecordDecoder;
 import org.tallystick.codecs.snapshot.UncrossRecordEncoder;
+import org.tallystick.codecs.snapshot.UncrossSlicesRecordDecoder;
+import org.tallystick.codecs.snapshot.UncrossSlicesRecordEncoder;
+import org.tallystick.codecs.snapshot.WaitingChangeRecordDecoder;
+import org.tallystick.codecs.snapshot.WaitingChangeRecordEncoder;
 import org.tallystick.codecs.snapshot.WorkUsageRecordDecoder;
 import org.tallystick.codecs.snapshot.WorkUsageRecordEncoder;
 import org.tallystick.engine.SnapshotSink;
@@ -28,6 +32,7 @@ final class BudgetRecords implements SnapshotPart {
     private final WorkBudget budget;
     private final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final WaitingChangeRecordEncoder waitingChange = new WaitingChangeRecordEncoder();
 
     BudgetRecords(Exchange exchange, ExchangeState market) {
         this.exchange = exchange;
@@ -72,6 +77,24 @@ final class BudgetRecords implements SnapshotPart {
                             .phaseReason(uncross.reason()),
                     sink);
         }
+        if (uncross != null && uncross.slices() > 0) {
+            SnapshotParts.emit(
+                    new UncrossSlicesRecordEncoder()
+                            .wrapAndApplyHeader(buffer, 0, header)
+                            .slices(uncross.slices())
+                            .instrumentId(instrument.id()),
+                    sink);
+        }
+        market.forEachWaitingChange(
+                instrument,
+                change -> SnapshotParts.emit(
+                        waitingChange
+                                .wrapAndApplyHeader(buffer, 0, header)
+                                .orderId(change.orderId)
+                                .reducedQty(change.reducedQty)
+                                .cancelReason(change.cancelReason)
+                                .followsPosition((short) (change.followsPosition ? 1 : 0)),
+                        sink));
     }
 
     @Override
@@ -86,7 +109,18 @@ final class BudgetRecords implements SnapshotPart {
                 UncrossRecordDecoder record = new UncrossRecordDecoder().wrapAndApplyHeader(from, offset, head);
                 market.restoreUncross(
                         record.instrumentId(),
-                        new Uncrosses.Unfinished(record.price(), record.nextPhase(), record.phaseReason()));
+                        new Uncrosses.Unfinished(record.price(), 0, record.nextPhase(), record.phaseReason()));
+            }
+            case UncrossSlicesRecordDecoder.TEMPLATE_ID -> {
+                UncrossSlicesRecordDecoder record =
+                        new UncrossSlicesRecordDecoder().wrapAndApplyHeader(from, offset, head);
+                market.restoreSlices(record.instrumentId(), record.slices());
+            }
+            case WaitingChangeRecordDecoder.TEMPLATE_ID -> {
+                WaitingChangeRecordDecoder record =
+                        new WaitingChangeRecordDecoder().wrapAndApplyHeader(from, offset, head);
+                market.restoreWaitingChange(
+                        record.orderId(), record.reducedQty(), record.cancelReason(), record.followsPosition() != 0);
             }
             case DeferredTrailRecordDecoder.TEMPLATE_ID -> {
                 DeferredTrailRecordDecoder record =

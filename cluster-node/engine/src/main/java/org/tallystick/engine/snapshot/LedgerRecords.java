@@ -11,6 +11,7 @@ import org.tallystick.codecs.snapshot.BalanceChunkDecoder;
 import org.tallystick.codecs.snapshot.ClearingRecordDecoder;
 import org.tallystick.codecs.snapshot.DebtRecordDecoder;
 import org.tallystick.codecs.snapshot.FeeRatesRecordDecoder;
+import org.tallystick.codecs.snapshot.GivenMarkRecordDecoder;
 import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
 import org.tallystick.codecs.snapshot.PositionChunkDecoder;
 import org.tallystick.codecs.snapshot.PositionSessionChunkDecoder;
@@ -89,6 +90,11 @@ final class LedgerRecords implements SnapshotPart {
                 readPositions(new PositionChunkDecoder().wrapAndApplyHeader(from, offset, readHeader));
             case SafeguardsRecordDecoder.TEMPLATE_ID ->
                 readSafeguards(new SafeguardsRecordDecoder().wrapAndApplyHeader(from, offset, readHeader));
+            case GivenMarkRecordDecoder.TEMPLATE_ID -> {
+                int id = new GivenMarkRecordDecoder().wrapAndApplyHeader(from, offset, readHeader).instrumentId();
+                require(ledger.keepsPricesLive() && instrument != null && instrument.id() == id, "given mark of", id);
+                instrument.guard().isMarkGiven = true;
+            }
             case SettlementTermsRecordDecoder.TEMPLATE_ID ->
                 readSettlementTerms(new SettlementTermsRecordDecoder().wrapAndApplyHeader(from, offset, readHeader));
             case DebtRecordDecoder.TEMPLATE_ID ->

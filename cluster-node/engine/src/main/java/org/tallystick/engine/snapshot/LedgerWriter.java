@@ -21,6 +21,7 @@ import org.tallystick.codecs.snapshot.BalanceChunkEncoder;
 import org.tallystick.codecs.snapshot.ClearingRecordEncoder;
 import org.tallystick.codecs.snapshot.DebtRecordEncoder;
 import org.tallystick.codecs.snapshot.FeeRatesRecordEncoder;
+import org.tallystick.codecs.snapshot.GivenMarkRecordEncoder;
 import org.tallystick.codecs.snapshot.MessageHeaderEncoder;
 import org.tallystick.codecs.snapshot.PositionChunkEncoder;
 import org.tallystick.codecs.snapshot.PositionSessionChunkEncoder;
@@ -207,6 +208,10 @@ final class LedgerWriter {
                 .spentDay(of.budget().day);
         of.funding().bookPremium.write(buffer, record.offset() + SafeguardsRecordEncoder.bookPremiumEncodingOffset());
         SnapshotParts.emit(record, sink);
+        if (guard.isMarkGiven) {
+            SnapshotParts.emit(
+                    new GivenMarkRecordEncoder().wrapAndApplyHeader(buffer, 0, header).instrumentId(of.id()), sink);
+        }
         if (ledger.isFair()) {
             SettlementTerms terms = of.settlementTerms();
             SnapshotParts.emit(
