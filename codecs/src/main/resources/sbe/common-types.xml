@@ -312,7 +312,7 @@
         <validValue name="UNKNOWN_SHARD" description="The shard is not linked: it does not exist, or no relay has reached both shards yet" sinceVersion="2">155</validValue>
         <validValue name="OTHER_CLUSTER" description="The shard's cluster id differs from the one in the command" sinceVersion="2">156</validValue>
         <validValue name="TRANSFER_OUT_OF_ORDER" description="This is not the next transfer between the two shards; one of them may have been restored from a backup" sinceVersion="2">157</validValue>
-        <validValue name="STALE_PRICE" description="The index or mark price is in doubt. Positions can be reduced, but their collateral cannot be spent or withdrawn" sinceVersion="3">160</validValue>
+        <validValue name="STALE_PRICE" description="The index or mark price is in doubt. Positions can be reduced, but the money that they put at risk cannot be spent or withdrawn" sinceVersion="3">160</validValue>
         <validValue name="REFERENCE_TOO_OLD" description="A payment with this reference was already booked, too long ago to compare its details" sinceVersion="3">161</validValue>
         <validValue name="PRICE_JUMP" description="An index, mark or final price, or a funding rate, is beyond what the price guard allows" sinceVersion="3">162</validValue>
         <validValue name="NO_HELD_PRICE" description="The price guard holds no price to confirm" sinceVersion="3">163</validValue>

@@ -97,6 +97,9 @@ export const hasChanges = () => state.session.rulesVersion >= 4;
 /** Debts, anchored bands, and reduce-only orders below the minimum quantity. */
 export const hasFairClearing = () => state.session.rulesVersion >= 5;
 
+/** A stale price locks only the value of its positions. */
+export const hasMeasuredLocks = () => state.session.rulesVersion >= 6;
+
 export const commandNamed = (name) =>
   isRecorded() ? undefined : state.session.user?.commands.find((command) => command.name === name);
 

@@ -4,7 +4,7 @@ import { abs, divide, multiply, percentFrom, round, sign } from "../base/decimal
 import { byId, figures, setText } from "../base/dom.js";
 import { isDerivative, tradeValue } from "../base/money.js";
 import { phaseOf } from "../base/shards.js";
-import { draw, hasFairClearing, hasSafeguards, isCall, state } from "../base/state.js";
+import { draw, hasFairClearing, hasMeasuredLocks, hasSafeguards, isCall, state } from "../base/state.js";
 import { dateAndClock, duration, grouped, money, signed, toneOfNumber, toneOfPhase, words } from "../base/words.js";
 
 /** The change since the previous close; on the first day, since the open. */
@@ -41,7 +41,8 @@ function staleText({ heldPrice, heldKind, anchor, anchorTime }) {
   const cause = heldPrice
     ? `the ${heldKind === "FINAL" ? "final price" : heldKind.toLowerCase()} ${heldPrice} is too far from ${anchor}, and awaits an operator`
     : `the last external price is from ${dateAndClock(anchorTime)} UTC`;
-  const lock = hasFairClearing() ? " Its collateral cannot be spent or withdrawn." : "";
+  const locked = hasMeasuredLocks() ? "The position's value" : "Its collateral";
+  const lock = hasFairClearing() ? ` ${locked} cannot be spent or withdrawn.` : "";
   return `Stale prices: ${cause}. Only orders that reduce a position are accepted.${lock}`;
 }
 

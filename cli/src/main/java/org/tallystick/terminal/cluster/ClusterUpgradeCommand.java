@@ -27,6 +27,7 @@ import picocli.CommandLine.Command;
             "orders. This cannot be undone: older builds cannot read what follows. See 'Upgrading' in",
             "docs/operating/upgrading.md.",
             "Version 5 limits the work that one trader can cause, and clears derivatives more fairly.",
+            "Version 6 stops rigged auctions and blocked books, and locks only the money that is at risk.",
             "From version 3, every derivative is settled at its mark. That can cancel orders, and liquidate or",
             "deleverage open positions, so give fresh marks and run funding first."
         },

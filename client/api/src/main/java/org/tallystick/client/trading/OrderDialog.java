@@ -177,6 +177,9 @@ final class OrderDialog implements Dialog {
             lastChange.whenAnswered = Objects.requireNonNullElse(lastChange.whenAnswered, fresh);
             return lastChange.whenAnswered.copy();
         }
+        if (isCancelPending) {
+            return ended(trader);
+        }
         if (lastRefusal != null) {
             fresh.completeExceptionally(refused("a change was rejected for " + this, lastRefusal));
             return fresh;

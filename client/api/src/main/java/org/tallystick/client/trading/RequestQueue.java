@@ -247,9 +247,28 @@ final class RequestQueue {
                     && request.id == order.id
                     && RequestOutcome.isAnswer(report);
             dialogs.apply(order, report);
-            if (isAnswer) {
+            if (isAnswer && type == ExecType.ORDER_STATUS && request.change == ChangeKind.CANCEL) {
+                awaitUncross(request, order);
+            } else if (isAnswer) {
                 answerChange(request, null, null);
             }
+        }
+    }
+
+    /** A cancel that waits for an uncross in parts stays pending until its order is filled or cancelled. */
+    private void awaitUncross(PendingRequest cancel, OrderDialog order) {
+        CompletableFuture<Dialog> whenAnswered = cancel.whenAnswered;
+        detach(cancel, null);
+        release(cancel);
+        order.isCancelPending = !order.isOver;
+        if (whenAnswered != null) {
+            order.ended(trader).whenComplete((ended, failure) -> {
+                if (failure == null) {
+                    whenAnswered.complete(ended);
+                } else {
+                    whenAnswered.completeExceptionally(failure);
+                }
+            });
         }
     }
 

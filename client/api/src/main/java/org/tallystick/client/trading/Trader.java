@@ -311,6 +311,7 @@ public sealed class Trader implements AutoCloseable permits Router {
     /**
      * Completes when the newest request about an order has taken effect, and fails with a {@link TradingException} if it
      * has not: {@code answered(change(id).limit(10_06).replace())}. A cancel succeeds however its order ends.
+     * During an auction's uncross in parts, a reduce completes once it is accepted, and takes effect after the last fill.
      */
     public final CompletableFuture<Dialog> answered(long id) {
         OrderDialog order = venueOf(id).dialogs.standingFor(id);

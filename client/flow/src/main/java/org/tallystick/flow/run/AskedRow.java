@@ -248,7 +248,7 @@ record AskedRow(
                         case PRICE_JUMP -> beyond(bound) + remedyForJump();
                         case STALE_PRICE ->
                             " is above " + bound
-                                    + ", the most that would pass while a future is quoted far from its mark price";
+                                    + ", the most that would pass while the price of a position is in doubt";
                         default -> " is above " + bound + ", the most that would pass";
                     };
         }

@@ -195,9 +195,15 @@ public record OrderRequests(CommandLink link, CommandTrail trail, MarketState ma
     /** {@return what the transaction of a message about an order or alert did, or that of the first with its key} */
     CompletableFuture<OwnTransaction> apply(
             Call call, Fields fields, String idField, ToLongFunction<ExchangeSession> message) {
-        PendingCommand.Kind kind = call.route().isCancel() ? PendingCommand.Kind.CANCEL : PendingCommand.Kind.ORDER;
-        return send(call, fields, idField, 0, kind, message)
+        return sendAbout(call, fields, idField, message)
                 .thenApplyAsync(receipt -> outcome(call, receipt), call.executor());
+    }
+
+    /** Sends a message about an order or an alert. */
+    CompletableFuture<PendingCommand.Receipt> sendAbout(
+            Call call, Fields fields, String idField, ToLongFunction<ExchangeSession> message) {
+        PendingCommand.Kind kind = call.route().isCancel() ? PendingCommand.Kind.CANCEL : PendingCommand.Kind.ORDER;
+        return send(call, fields, idField, 0, kind, message);
     }
 
     /** Sends one part of a request whose fields have been read. Its key is the id in {@code idField}, or else the signature. */

@@ -7,13 +7,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import org.tallystick.client.clearing.Position;
 import org.tallystick.client.order.ChangeBuilder;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.types.CancelReason;
+import org.tallystick.codecs.types.OrdStatus;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
@@ -31,6 +35,11 @@ import org.tallystick.gateway.market.QueuePositions;
 
 /** Makes, replaces, reduces and cancels one order, and closes a position with one. */
 record OrderRoutes(OrderRequests requests) {
+    /** Timer events continue an uncross at this interval. */
+    private static final long UNCROSS_POLL_MS = 100;
+
+    private static final int UNCROSS_POLLS = 50;
+
     static final String OF_ASSET = "/assets/{assetID}";
     static final String MAKE = "makeOrder";
     static final String REPLACE = "replaceOrder";
@@ -230,11 +239,39 @@ record OrderRoutes(OrderRequests requests) {
         String name = call.path("clientOrderID");
         long id = order.orderId();
         fields.means(name == null ? "orderID" : "origClientOrderID", name == null ? id : name);
-        return requests.apply(call, fields, idField, session -> {
+        return requests.sendAbout(call, fields, idField, session -> {
                     ChangeBuilder change = session.change(order.asset().id()).account(order.accountId());
                     return request.applyAsLong(name == null ? change.orderId(id) : change.text(name));
                 })
-                .thenApply(done -> changed(call, fields, order, done));
+                .thenComposeAsync(
+                        receipt -> receipt.waitsForUncross()
+                                ? afterUncross(call, fields, order, receipt, UNCROSS_POLLS)
+                                : CompletableFuture.completedFuture(
+                                        changed(call, fields, order, requests.outcome(call, receipt))),
+                        call.executor());
+    }
+
+    /** Holds the response to a cancel or a reduce that waits for an uncross in parts, so that it still gives the outcome. */
+    private CompletableFuture<ObjectNode> afterUncross(
+            Call call, Fields fields, OrderInfo before, PendingCommand.Receipt receipt, int pollsLeft) {
+        ExecutionReportDecoder status = receipt.outcome().first(ExecutionReportDecoder::new);
+        OrderInfo order = requests.history().order(before.participantId(), status == null ? before.orderId() : status.orderId());
+        if (order != null && order.status() == OrdStatus.FILLED) {
+            throw tooLate(call, order);
+        }
+        boolean isReduced = order != null
+                && status != null
+                && call.route().path().contains(REDUCE)
+                && order.openQty() + order.filledQty() < status.orderQty();
+        if (isReduced || order != null && !order.isLive()) {
+            return CompletableFuture.completedFuture(withAllFills(order, requests));
+        }
+        if (pollsLeft == 0) {
+            throw PendingCommand.statusUnknown();
+        }
+        Executor later = CompletableFuture.delayedExecutor(UNCROSS_POLL_MS, TimeUnit.MILLISECONDS, call.executor());
+        return CompletableFuture.completedFuture(pollsLeft - 1)
+                .thenComposeAsync(left -> afterUncross(call, fields, before, receipt, left), later);
     }
 
     private ObjectNode changed(Call call, Fields fields, OrderInfo order, OwnTransaction done) {

@@ -6,9 +6,11 @@ import java.util.function.ToLongFunction;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.RequestClient;
 import org.tallystick.client.RequestOutcome;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.entry.RequestRepeatedDecoder;
+import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
 
@@ -36,6 +38,14 @@ final class PendingCommand {
                 throw Rejections.of(reason, null, null, null);
             }
             return this;
+        }
+
+        /** Whether a cancel or a reduce waits for an uncross in parts. The original of a repetition then had no event. */
+        boolean waitsForUncross() {
+            ExecutionReportDecoder first = outcome.first(ExecutionReportDecoder::new);
+            return isRepeated
+                    ? reason == RejectReason.NONE && number < 0
+                    : first != null && first.execType() == ExecType.ORDER_STATUS;
         }
     }
 

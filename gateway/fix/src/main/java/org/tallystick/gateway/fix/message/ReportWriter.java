@@ -78,6 +78,7 @@ public final class ReportWriter {
     /** The ExecID(17) of a status, as FIX prescribes. */
     private static final String STATUS = "0";
 
+    private static final char PENDING_CANCEL = '6';
     private static final char TRADE_CANCEL = 'H';
     private static final char CALCULATED = 'B';
     private static final Pattern LIQUIDATION_ID = Pattern.compile("L([1-9]\\d{0,17})(-\\w+)?");
@@ -149,6 +150,12 @@ public final class ReportWriter {
 
     private FixBody execution(ExchangeReport report, String cause, String id) {
         ExecutionReportDecoder order = report.execution();
+        if (order.execType() == ExecType.ORDER_STATUS && MsgType.ORDER_CANCEL_REQUEST.equals(cause)) {
+            // The cancel waits for an uncross in parts.
+            String execId = "P" + order.orderId() + "." + eventId(report.eventSeq());
+            return order(report, id, execId, PENDING_CANCEL, report.eventSeq())
+                    .add(OrigClOrdID.FIELD, RecentOrders.clOrdIdOf(order));
+        }
         if (order.execType() == ExecType.ORDER_STATUS) {
             return status(report, report.eventSeq()).add(OrdStatusReqID.FIELD, id);
         }
@@ -229,6 +236,10 @@ public final class ReportWriter {
     }
 
     private FixBody order(ExchangeReport report, String clOrdId, String execId, ExecType execType, long eventSeq) {
+        return order(report, clOrdId, execId, (char) execType.value(), eventSeq);
+    }
+
+    private FixBody order(ExchangeReport report, String clOrdId, String execId, char execType, long eventSeq) {
         ExecutionReportDecoder order = report.execution();
         Tradable security = reference.labelsOf(report).security();
         FixOrderType type = typeOf(order);
@@ -241,8 +252,8 @@ public final class ReportWriter {
                 .add(OrderID.FIELD, order.orderId() == ABSENT ? FixFields.NONE : Long.toString(order.orderId()))
                 .add(FixFields.CL_ORD_ID, clOrdId)
                 .add(ExecID.FIELD, execId)
-                .add(FixFields.EXEC_TYPE, (char) execType.value())
-                .add(FixFields.ORD_STATUS, (char) progress.status().value())
+                .add(FixFields.EXEC_TYPE, execType)
+                .add(FixFields.ORD_STATUS, execType == PENDING_CANCEL ? PENDING_CANCEL : (char) progress.status().value())
                 .add(Account.FIELD, reference.labelsOf(report).account())
                 .add(FixFields.SYMBOL, security.symbol())
                 .add(
