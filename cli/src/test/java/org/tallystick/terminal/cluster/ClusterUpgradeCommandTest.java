@@ -82,7 +82,7 @@ final class ClusterUpgradeCommandTest implements ConnectionListener, SessionList
         cluster.snapshot(LocalCluster.TIMEOUT);
         restart(missing);
         restart(leader);
-        upgrade(ExitCodes.DONE, "version 5 of the rules from now on", "--dir=" + dir);
+        upgrade(ExitCodes.DONE, "version 6 of the rules from now on", "--dir=" + dir);
         upgrade(ExitCodes.DONE, "already", "--members=" + members);
         assertEquals(RejectReason.NONE, enterStop());
 

@@ -151,7 +151,7 @@ final class OlderExchangeTest {
                     .says(": long 10 GAS liquidated at 94 (charge 40.00 USD");
 
             String said = Typed.alone("cluster upgrade --timeout 60 --dir " + dir)
-                    .says("version 5 of the rules from now on", "Open positions", "money liquidation-fee")
+                    .says("version 6 of the rules from now on", "Open positions", "money liquidation-fee")
                     .out();
             seat.type(said.replaceFirst("(?s).*tally (watch [^\n]*).*", "$1") + " --json")
                     .says("DELEVERAGING");
