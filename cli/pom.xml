@@ -129,6 +129,7 @@
           <environmentVariables>
             <!-- For the nodes that tests start. -->
             <JAVA_TOOL_OPTIONS>${test.jvm} ${shared.classes.jvm}</JAVA_TOOL_OPTIONS>
+            <XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME>
           </environmentVariables>
         </configuration>
       </plugin>

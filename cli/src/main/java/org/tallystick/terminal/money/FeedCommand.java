@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
             "Sends index or mark prices from a file or a pipe, as the lines arrive.",
             "A line is SYMBOL,PRICE, or a price alone with --symbol. A line that is bad, ambiguous or held by the price guard"
                     + " is reported and skipped, and makes the exit code 1. A key needs the role money.",
-            "With a time column, only each instrument's newest price is sent, and only while it is current."
+            "With a time column, only each instrument's newest price is sent, and none that is older than the exchange's last."
         },
         footer = {
             "  tally money feed prices.csv",
@@ -76,6 +76,7 @@ final class FeedCommand extends DeskCommand {
             RejectReason.SITE_RETIRED);
 
     private final DeferredPrices deferred = new DeferredPrices(this::warn);
+    private final LatePriceTimes lateTimes = LatePriceTimes.ofUser();
 
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "Default: standard input, which is also -.")
     private String file = STANDARD_INPUT;
@@ -110,7 +111,7 @@ final class FeedCommand extends DeskCommand {
     @Option(
             names = "--max-age",
             paramLabel = "INTERVAL",
-            description = "Skip a price whose time is older; default: the instrument's maximum price age, or 10m.")
+            description = "Skip a price whose time is older; default: the instrument's maximum price age, or none.")
     private Duration maxAge;
 
     @Option(
@@ -132,6 +133,7 @@ final class FeedCommand extends DeskCommand {
 
     private LatestPrices latest;
     private boolean isAgeUnknown;
+    private boolean hasWarnedOfLateTimes;
     private final Map<String, Tradable> instruments = new HashMap<>();
     private final Set<Tradable> perpetuals = new LinkedHashSet<>();
     private long sent;
@@ -246,16 +248,50 @@ final class FeedCommand extends DeskCommand {
                 .filter(ms -> ms > 0)
                 .map(Duration::ofMillis)
                 .orElse(null);
-        Instant acceptedAt =
-                state.map(it -> Instant.EPOCH.plusNanos(it.anchorTime())).orElse(null);
+        long anchorNs = anchorNs(state);
+        boolean isLateWithoutLimit = maxPriceAge == null && latest.isLate(price.line());
+        Instant acceptedAt = isLateWithoutLimit
+                ? state.map(it -> timeOfLastPrice(instrument, it)).orElse(null)
+                : Instant.EPOCH.plusNanos(anchorNs);
         if (lastAnswerNs <= promptNs && latest.release(price, maxPriceAge, acceptedAt)) {
+            long sentBefore = sent;
             String problem = refusalOf(() -> send(instrument, price.line()));
             if (problem != null) {
                 badLines++;
                 warn("line " + price.line().number() + ": " + problem);
+            } else if (isLateWithoutLimit && sent > sentBefore) {
+                keepTime(instrument, anchorNs, price.line().time().instant());
             }
         }
         return true;
+    }
+
+    private static long anchorNs(Optional<ListedClearingDecoder> state) {
+        return state.map(ListedClearingDecoder::anchorTime).orElse(ListedClearingDecoder.anchorTimeNullValue());
+    }
+
+    /** Null before the first index price: the mark price that has to precede an index does not supersede the index. */
+    private Instant timeOfLastPrice(Tradable instrument, ListedClearingDecoder state) {
+        return !isSet(MARK) && state.indexPrice() == ListedClearingDecoder.indexPriceNullValue()
+                ? null
+                : lateTimes
+                        .find(instrument.id(), state.anchorTime())
+                        .orElse(Instant.EPOCH.plusNanos(state.anchorTime()));
+    }
+
+    private void keepTime(Tradable instrument, long previousNs, Instant time) {
+        long acceptedNs = anchorNs(clearing(instrument));
+        try {
+            if (acceptedNs != ListedClearingDecoder.anchorTimeNullValue()) {
+                lateTimes.replace(instrument.id(), previousNs, acceptedNs, time);
+            }
+        } catch (IOException e) {
+            if (!hasWarnedOfLateTimes && maxAge == null) {
+                hasWarnedOfLateTimes = true;
+                warn("cannot write to " + lateTimes.folder() + ", so the next run skips prices from before now."
+                        + " Set XDG_STATE_HOME, or give --max-age.");
+            }
+        }
     }
 
     /** Empty where it is not cleared, or was delisted. The rejection of its price then says so. */

@@ -16,9 +16,6 @@ import org.tallystick.terminal.desk.Wording;
 
 /** Keeps each instrument's newest price until a backlog has been read, and decides whether it is still the present one. */
 final class LatestPrices {
-    /** Where neither the command nor the instrument has one. */
-    private static final Duration DEFAULT_MAX_AGE = Duration.ofMinutes(10);
-
     /** How far the clock of a source may be wrong. */
     private static final Duration SKEW = Duration.ofMinutes(1);
 
@@ -133,7 +130,7 @@ final class LatestPrices {
      * Ends the wait of a price, and returns whether to send it.
      *
      * @param maxPriceAge the instrument's, or null
-     * @param acceptedAt when the exchange last accepted a price, or null
+     * @param acceptedAt the time of the exchange's last price if that is known, else when it was accepted; null for none
      */
     boolean release(Waiting price, Duration maxPriceAge, Instant acceptedAt) {
         waiting.remove(price.symbol);
@@ -141,12 +138,12 @@ final class LatestPrices {
         Instant now = clock.instant();
         Instant time = timeOf(price.line, now);
         Duration age = Duration.between(time, now);
-        Duration most = statedMaxAge == null ? Objects.requireNonNullElse(maxPriceAge, DEFAULT_MAX_AGE) : statedMaxAge;
+        Duration most = statedMaxAge == null ? maxPriceAge : statedMaxAge;
         boolean isFromElsewhere = acceptedAt != null && (history.sentAt == null || acceptedAt.isAfter(history.sentAt));
         history.delay = price.delay;
         if (time.isBefore(history.newest)) {
             skip(price.symbol, price.line, SUPERSEDED);
-        } else if (age.compareTo(most) > 0) {
+        } else if (most != null && age.compareTo(most) > 0) {
             skip(price.symbol, price.line, "older than the maximum age of " + Interval.text(most.toMillis()));
         } else if (statedMaxAge == null
                 && isFromElsewhere
@@ -159,6 +156,12 @@ final class LatestPrices {
             return true;
         }
         return false;
+    }
+
+    /** Whether a price is too old for the time of its acceptance to stand in for its own. */
+    boolean isLate(PriceLine line) {
+        Instant now = clock.instant();
+        return timeOf(line, now).plus(SKEW).isBefore(now);
     }
 
     void sent(String symbol, Instant engineTime) {

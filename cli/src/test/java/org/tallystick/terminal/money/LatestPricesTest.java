@@ -153,6 +153,7 @@ final class LatestPricesTest {
 
     @Test
     void shouldSkipAPriceThatIsOldOrHasAgedWhileItWaited() {
+        maxPriceAge = Duration.ofMinutes(10);
         write(row(601, 92));
         assertEquals("", sent(true));
         maxPriceAge = Duration.ofSeconds(30);

@@ -423,6 +423,7 @@ final class MoneyCommandsTest {
     @Test
     void shouldFeedOnlyThePresentPriceUnlessItIsAReplay() throws IOException {
         addPerpetual("LIME");
+        seat.type("money terms LIME --max-price-age 10m").done();
         String old = "time,symbol,price\n" + Instant.now().minusSeconds(86_400) + ",LIME,92\n";
         Path file = Files.writeString(files.resolve("prices.csv"), old);
         seat.type("money feed " + file).fails(FAILED, "line 2: Skipped 1 price of LIME", "--replay");
@@ -432,6 +433,23 @@ final class MoneyCommandsTest {
                 file, old + Instant.now() + ",LIME,101\n" + Instant.now().minusSeconds(5) + ",LIME,93\n");
         seat.type("money feed " + file, "book LIME --once").says("1 price sent, 2 skipped as old", "index 101.0");
         seat.type("money feed --replay " + file, "book LIME --once").says("3 prices sent", "index 93.0");
+    }
+
+    @Test
+    void shouldFeedLateSettlementPricesRunAfterRunButNoneOlderThanTheLast() throws IOException {
+        addPerpetual("KALE");
+        feedKale(72, 101).done();
+        feedKale(48, 102).done();
+        feedKale(60, 92).fails(FAILED, "accepted a newer one");
+        feedKale(24, 103).done();
+        assertEquals("103.0", seat.type("book KALE --json").text("/index"));
+        seat.type("money index KALE 100").done();
+        feedKale(12, 92).fails(FAILED, "accepted a newer one");
+    }
+
+    private Typed feedKale(int ageHours, int price) throws IOException {
+        String rows = "time,symbol,price\n" + Instant.now().minusSeconds(ageHours * 3600L) + ",KALE," + price + "\n";
+        return seat.type("money feed " + Files.writeString(files.resolve("prices.csv"), rows));
     }
 
     @Test
