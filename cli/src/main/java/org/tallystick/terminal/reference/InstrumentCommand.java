@@ -249,6 +249,9 @@ public final class InstrumentCommand extends CommandGroup {
                     clearing.isCleared() ? directory().cleared().get(added.id()) : null;
             Tradable now = calendar == null ? added : directory().instrument(symbol);
             ProtectionView view = ProtectionView.of(desk(), now);
+            if (cleared != null) {
+                new SettlementView(cleared).warnOfFixedMark(desk().rulesVersion(), this::warn);
+            }
             if (isJson()) {
                 return print(view.addTo(json(now, cleared)));
             }
@@ -376,6 +379,9 @@ public final class InstrumentCommand extends CommandGroup {
             BasisAdvice advice = BasisAdvice.read(desk(), cleared);
             if (advice != null) {
                 warn(advice.text());
+            }
+            if (cleared != null) {
+                new SettlementView(cleared).warnOfFixedMark(desk().rulesVersion(), this::warn);
             }
             if (isJson()) {
                 return print(view.addTo(json(it, cleared)

@@ -94,6 +94,7 @@ public final class SettlementCommands {
             ofKind(requests(), ClearingKind.PERPETUAL, "funding")
                     .funding(period, interval)
                     .send(desk(), "The funding terms are unchanged.");
+            new SettlementView(requests().derivative()).warnOfFixedMark(desk().rulesVersion(), this::warn);
             return show();
         }
     }

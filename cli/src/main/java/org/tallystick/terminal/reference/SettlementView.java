@@ -3,10 +3,12 @@ package org.tallystick.terminal.reference;
 import static org.tallystick.codecs.clearing.ClearingTerms.ABSENT;
 
 import java.math.BigDecimal;
+import java.util.function.Consumer;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.clearing.NextFunding;
 import org.tallystick.codecs.EngineTime;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.terminal.console.Interval;
@@ -22,6 +24,19 @@ record SettlementView(ClearedInstrument instrument) {
     boolean hasOldTerms() {
         SettlementTerms terms = instrument.settlementTerms();
         return terms.liquidationFeePpm() == ABSENT || isPerpetual() && terms.fundingPeriodMs() == ABSENT;
+    }
+
+    /** Warns if the exchange pays scheduled funding on a mark price that does not follow the market. */
+    void warnOfFixedMark(int rulesVersion, Consumer<String> warnings) {
+        if (instrument.settlementTerms().fundingIntervalMs() != ABSENT
+                && instrument.terms().markIntervalMs() == ABSENT
+                && !new Rules(rulesVersion).has(Rules.Feature.LIVE_PRICES)) {
+            warnings.accept(instrument.symbol()
+                    + " has scheduled funding but no mark interval. Under version " + rulesVersion
+                    + " of the rules its mark price stays while the index moves, and traders pay funding on the gap."
+                    + " Run 'tally cluster upgrade', send marks too with 'tally money feed --set mark,index',"
+                    + " or list the perpetual with --mark-interval 5s.");
+        }
     }
 
     /** Adds a row with a name and a value for each. */

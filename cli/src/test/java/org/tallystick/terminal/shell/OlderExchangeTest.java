@@ -1,6 +1,7 @@
 package org.tallystick.terminal.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -167,6 +168,46 @@ final class OlderExchangeTest {
                                     "instrument list")
                             .err());
         }
+    }
+
+    @Test
+    void shouldWarnOfScheduledFundingOnAFixedMarkUntilTheUpgrade() throws IOException {
+        String warning = "has scheduled funding but no mark";
+        String terms = " --perpetual --quote USD --tick 1 --margin 10/5 --index 100 --funding-every 1h";
+        try (Seat seat = new Seat(dir)) {
+            begin(seat, 5);
+            seat.type("money asset USD 2").done();
+            for (String line : List.of(
+                    "instrument add GAS --json" + terms, "instrument show GAS", "money funding-terms GAS --every 8h")) {
+                Typed typed = seat.type(line);
+                typed.done();
+                assertTrue(typed.err().contains(warning), typed::toString);
+            }
+            assertFalse(
+                    seat.type("instrument add OIL --mark-interval 5s" + terms, "money funding-terms GAS --every off")
+                            .err()
+                            .contains(warning));
+            Typed.alone("cluster upgrade --timeout 60 --dir " + dir).done();
+            assertEquals("", seat.type("money funding-terms GAS --every 8h").err());
+        }
+    }
+
+    @Test
+    void shouldWarnOfScheduledFundingOnAFixedMarkInAFlow() throws IOException {
+        Path flow = Files.writeString(dir.resolve("day.csv"), """
+                time_ns,action,symbol,cl_ord_id,side,type,price,qty,funding_interval_ms
+                1767609000000000000,FUNDING_TERMS,OIL,,,,,,3600000
+                """);
+        Files.writeString(dir.resolve("day.instruments.csv"), """
+                symbol,kind,price_decimals,tick_size,qty_decimals,lot_size,quote_asset,initial_ppm,maintenance_ppm,funding_interval_ms
+                USD,ASSET,,,2,,,,,
+                GAS,PERPETUAL,0,1,0,1,USD,100000,50000,3600000
+                OIL,PERPETUAL,0,1,0,1,USD,100000,50000,
+                """);
+        String run = "flow run " + flow + " --out " + dir.resolve("out");
+        Typed old = Typed.alone(run + " --rules 5");
+        assertTrue(old.err().matches("(?s).*GAS has scheduled funding.*OIL has scheduled funding.*"), old::toString);
+        assertFalse(Typed.alone(run).err().contains("scheduled funding"));
     }
 
     private static void begin(Seat seat, int rules) {

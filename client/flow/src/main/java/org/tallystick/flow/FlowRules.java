@@ -2,8 +2,13 @@ package org.tallystick.flow;
 
 import java.io.IOException;
 import java.util.Set;
+import java.util.function.Consumer;
+import org.tallystick.codecs.InternalApi;
+import org.tallystick.codecs.clearing.ClearingTerms;
+import org.tallystick.codecs.entry.FundingTermsRequestEncoder;
 import org.tallystick.codecs.entry.LimitRequestEncoder;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.LimitKind;
 
 /** The version of the rules that each part of a flow needs. An older exchange could only call such a message malformed. */
@@ -44,6 +49,39 @@ public final class FlowRules {
             if (needed > version && needed >= PROTECTED) {
                 throw tooOld(row.number == 0 ? "a calendar or a price band" : "row " + row.number, needed, version);
             }
+        }
+    }
+
+    /** Warns of each perpetual whose scheduled funding these rules pay on a mark price that does not follow the market. */
+    @InternalApi
+    public static void warnOfFixedMarks(Instruments instruments, int version, Consumer<String> warnings) {
+        for (int i = 0; i < instruments.count(); i++) {
+            warnOfFixedMark(instruments.get(i), instruments.settlementTerms(i).fundingIntervalMs(), version, warnings);
+        }
+    }
+
+    /** Does the same for a row that schedules funding. */
+    @InternalApi
+    public static void warnOfFixedMark(FlowRow row, Instruments instruments, int version, Consumer<String> warnings) {
+        OperatorCommand command = row.command;
+        if (command != null && command.definition().message().templateId() == FundingTermsRequestEncoder.TEMPLATE_ID) {
+            long index = command.number(command.definition().parameter("instrumentId")) - 1;
+            long intervalMs = command.number(command.definition().parameter("fundingIntervalMs"));
+            if (index >= 0 && index < instruments.count()) {
+                warnOfFixedMark(instruments.get((int) index), intervalMs, version, warnings);
+            }
+        }
+    }
+
+    private static void warnOfFixedMark(InstrumentSpec spec, long intervalMs, int version, Consumer<String> warnings) {
+        if (version == FAIR
+                && intervalMs > 0
+                && spec.clearing() != null
+                && spec.clearing().kind() == ClearingKind.PERPETUAL
+                && spec.clearing().markIntervalMs() == ClearingTerms.ABSENT) {
+            warnings.accept(spec.symbol() + " has scheduled funding but no mark_interval_ms. Under version " + version
+                    + " of the rules its mark price stays while the index moves, and traders pay funding on the gap."
+                    + " Set mark_interval_ms, add MARK rows, or use newer rules.");
         }
     }
 

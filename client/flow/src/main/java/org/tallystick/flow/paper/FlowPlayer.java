@@ -145,6 +145,7 @@ public final class FlowPlayer implements AutoCloseable {
 
     private void begin() throws IOException {
         FlowRules.check(flow.instruments, flow.rulesVersion);
+        FlowRules.warnOfFixedMarks(flow.instruments, flow.rulesVersion, flow.warnings);
         implied = flow.implied == null ? new ImpliedRows(flow.instruments, FlowProtection.NONE) : flow.implied;
         implied.under(flow.rulesVersion);
         if (clock == ClockMode.LOG) {
@@ -246,6 +247,7 @@ public final class FlowPlayer implements AutoCloseable {
             }
         } else if (RowSender.isSent(next, flow.rulesVersion)) {
             FlowRules.check(next, flow.rulesVersion);
+            FlowRules.warnOfFixedMark(next, flow.instruments, flow.rulesVersion, flow.warnings);
             if (DefiningSender.isClosure(next)) {
                 if (sender.ask(next) == RejectReason.NONE) {
                     sender.onClosed(next);

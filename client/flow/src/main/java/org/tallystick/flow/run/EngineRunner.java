@@ -62,7 +62,7 @@ public final class EngineRunner {
             RowBatches.Batch batch = batches.next();
             session.open(FlowGenesis.parameters(batch.startNs()).rulesVersion(run.rulesOfNewExchange()));
             session.transactTimeNs(batch.startNs());
-            feed.define(instruments);
+            feed.define(instruments, listener::onWarning);
             for (; batch != null; batch = batches.next()) {
                 feed.defineAccounts(batch.newAccounts);
                 for (int i = 0; i < batch.count; i++) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.order.Listing;
@@ -46,6 +47,7 @@ final class RowFeed extends DefiningSender<IOException> {
 
     private int definedParticipants;
     private Instruments instruments;
+    private Consumer<String> warnings;
     private long rows;
 
     RowFeed(
@@ -68,9 +70,11 @@ final class RowFeed extends DefiningSender<IOException> {
         this.confirmer = confirmer;
     }
 
-    void define(Instruments instruments) throws IOException {
+    void define(Instruments instruments, Consumer<String> warnings) throws IOException {
         this.instruments = instruments;
+        this.warnings = warnings;
         FlowRules.check(instruments, rulesVersion);
+        FlowRules.warnOfFixedMarks(instruments, rulesVersion, warnings);
         for (int i = 0; i < instruments.count(); i++) {
             if (numbers.isNew(i)) {
                 InstrumentSpec spec = instruments.get(i);
@@ -165,6 +169,7 @@ final class RowFeed extends DefiningSender<IOException> {
         }
         if (row.command != null && isSent(row)) {
             FlowRules.check(row, rulesVersion);
+            FlowRules.warnOfFixedMark(row, instruments, rulesVersion, warnings);
         }
         defineFor(row);
     }

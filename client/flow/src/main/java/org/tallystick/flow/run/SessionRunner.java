@@ -96,7 +96,7 @@ public final class SessionRunner {
                         entry.client()::send,
                         this::applies);
                 feed.isTimed = clock == ClockMode.FLOW;
-                feed.define(instruments);
+                feed.define(instruments, listener::onWarning);
                 firstRowNs = System.nanoTime();
                 for (; batch != null; batch = batches.next()) {
                     feed.defineAccounts(batch.newAccounts);
