@@ -40,7 +40,8 @@ final class Egress implements EgressSink {
     private final ReportBacklogs backlogs;
     private final Int2ObjectHashMap<ReportCursor> cursors = new Int2ObjectHashMap<>();
     private final Long2ObjectHashMap<Outbox> outboxes = new Long2ObjectHashMap<>();
-    private final OutboxSender sender = new OutboxSender();
+    private final OlderMessages olderMessages = new OlderMessages();
+    private final OutboxSender sender = new OutboxSender(olderMessages);
     private final OutboxTurns turns = new OutboxTurns(sender);
     private final List<Outbox> overflowed = new ArrayList<>();
     private final UnsafeBuffer reply = new UnsafeBuffer(0, 0);
@@ -103,6 +104,16 @@ final class Egress implements EgressSink {
     @Override
     public void onClosed(Participant participant) {
         gate.onClosed(participant);
+    }
+
+    @Override
+    public void onLiquidation(int accountId, long eventSeq) {
+        olderMessages.onLiquidation(accountId, eventSeq);
+    }
+
+    @Override
+    public void onRefund(int accountId, long amount) {
+        olderMessages.onRefund(accountId, amount);
     }
 
     @Override

@@ -1,10 +1,13 @@
 package org.tallystick.node.service;
 
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.bundle.BundleWriter;
 import org.tallystick.codecs.entry.EstablishmentRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
+import org.tallystick.codecs.entry.LiquidationReportEncoder;
 import org.tallystick.codecs.entry.ListedLimitDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
@@ -18,9 +21,12 @@ import org.tallystick.engine.session.RingBudget;
 
 /**
  * Translates reports and replies for an {@link OlderClient}. It changes only copies, since the rings are replicated state.
- * Each message fills its buffer, and each result is valid until the next call. Allocates nothing.
+ * Each message fills its buffer, and each result is valid until the next call. Translating allocates nothing.
  */
 final class OlderMessages {
+    /** At least so many of the latest refunds are kept, and at most twice as many. */
+    private static final int KEPT_REFUNDS = 1 << 16;
+
     /** Every report fits into the smallest ring. */
     private final byte[] bytes = new byte[RingBudget.MIN_CAPACITY];
 
@@ -30,6 +36,32 @@ final class OlderMessages {
     private final MessageHeaderEncoder copyHeader = new MessageHeaderEncoder();
     private final SkippedReportEncoder skipped = new SkippedReportEncoder();
     private final BundleWriter bundle = new BundleWriter();
+    private final LiquidationReportDecoder liquidation = new LiquidationReportDecoder();
+    private final LiquidationReportEncoder netLiquidation = new LiquidationReportEncoder();
+
+    /** The event of each account's latest liquidation. */
+    private final Long2LongHashMap liquidationSeqs = new Long2LongHashMap(0);
+
+    // By the event of their liquidation. Followers keep refunds too, because a new leader resends reports.
+    private Long2LongHashMap refunds = new Long2LongHashMap(0);
+    private Long2LongHashMap earlierRefunds = new Long2LongHashMap(0);
+
+    void onLiquidation(int accountId, long eventSeq) {
+        liquidationSeqs.put(accountId, eventSeq);
+    }
+
+    /** An older client knows no refunds, so its {@code LiquidationReport} will state the charge less this amount. */
+    void onRefund(int accountId, long amount) {
+        if (refunds.size() == KEPT_REFUNDS) {
+            Long2LongHashMap oldest = earlierRefunds;
+            earlierRefunds = refunds;
+            refunds = oldest;
+            refunds.clear();
+        }
+        if (amount > 0) {
+            refunds.put(liquidationSeqs.remove(accountId), amount);
+        }
+    }
 
     /** The message as every version that the client may have can read it. */
     DirectBuffer translate(OlderClient client, DirectBuffer message) {
@@ -40,6 +72,9 @@ final class OlderMessages {
         if (isReport(templateId) && versions.ofTemplate(message, 0, length) > client.greatest()
                 || templateId == ListedLimitDecoder.TEMPLATE_ID && ofValues > client.greatest()) {
             return skip(message);
+        }
+        if (templateId == LiquidationReportDecoder.TEMPLATE_ID) {
+            return withNetCharge(message, client.least());
         }
         return ofValues <= client.least() && !OlderReports.hasUnknownIds(message, 0, client.least())
                 ? message
@@ -60,6 +95,15 @@ final class OlderMessages {
         bundle.clear();
         boolean differs = versions.ofValues(richer, 0, richer.capacity()) > client.least();
         return differs && bundle.add(richer, 0, richer.capacity()) ? bundle.asBundle() : null;
+    }
+
+    private DirectBuffer withNetCharge(DirectBuffer report, int version) {
+        long seq = liquidation.wrapAndApplyHeader(report, 0, header).eventSeq();
+        downgrade(report, version);
+        netLiquidation
+                .wrap(copy, MessageHeaderEncoder.ENCODED_LENGTH)
+                .charge(liquidation.charge() - refunds.get(seq) - earlierRefunds.get(seq));
+        return copy;
     }
 
     private static boolean isReport(int templateId) {

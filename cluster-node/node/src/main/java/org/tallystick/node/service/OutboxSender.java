@@ -29,12 +29,16 @@ final class OutboxSender {
     private final BufferClaim claim = new BufferClaim();
     private final UnsafeBuffer report = new UnsafeBuffer(0, 0);
     private final BundleWriter bundle = new BundleWriter();
-    private final OlderMessages olderMessages = new OlderMessages();
+    private final OlderMessages olderMessages;
 
     /** The cursor of each report in the bundle, to rewind it if the offer fails. */
     private final ReportCursor[] bundled = new ReportCursor[MessageLimits.MAX_BUNDLE_COUNT];
 
     private boolean isRefused;
+
+    OutboxSender(OlderMessages olderMessages) {
+        this.olderMessages = olderMessages;
+    }
 
     /** Sends up to {@code most} messages, and returns how many. {@link Outbox#isBlocked} shows whether an offer failed. */
     int drain(Outbox outbox, int most) {

@@ -87,7 +87,11 @@ final class EgressRig {
     }
 
     Wire connect() {
-        Wire wire = new Wire();
+        return connect("aeron:ipc");
+    }
+
+    Wire connect(String responseChannel) {
+        Wire wire = new Wire(responseChannel);
         byte[] name = wire.encodedPrincipal();
         egress.onOpened(wire);
         engine.onConnectionOpen(wire.id, timeNs, ++position, new UnsafeBuffer(name), 0, name.length);
@@ -116,7 +120,12 @@ final class EgressRig {
         int space = UNLIMITED;
 
         private final long id = ++lastId;
+        private final String responseChannel;
         private final List<UnsafeBuffer> frames = new ArrayList<>();
+
+        private Wire(String responseChannel) {
+            this.responseChannel = responseChannel;
+        }
 
         Wire readingBundles(boolean reads) {
             if (reads) {
@@ -221,7 +230,7 @@ final class EgressRig {
 
         @Override
         public String responseChannel() {
-            return "aeron:ipc";
+            return responseChannel;
         }
 
         @Override

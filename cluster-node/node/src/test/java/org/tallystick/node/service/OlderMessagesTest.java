@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.List;
 import java.util.Random;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -17,7 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.EntryIds;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.bundle.BundleReader;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.entry.ExecutionReportEncoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.MassQuoteReportEncoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
@@ -27,14 +30,17 @@ import org.tallystick.codecs.entry.SkippedReportDecoder;
 import org.tallystick.codecs.internal.StatedSchema;
 import org.tallystick.codecs.keys.KeyPrincipal;
 import org.tallystick.codecs.schema.FieldKind;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Scope;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TaggedTermEncoder;
+import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.testing.Seeded;
 
 /** What the leader concludes about a client, and what it then sends. */
@@ -241,6 +247,46 @@ final class OlderMessagesTest {
             assertEquals(known, messages.translate(released, quoteReport(sides, true)));
             assertSame(known, messages.translate(released, known));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 47", "4, 400"})
+    void shouldDeductTheRefundFromAChargeOnlyForAnOlderClient(int version, long charge) {
+        EgressRig rig = new EgressRig(1 << 20);
+        EgressRig.Desk desk =
+                rig.connect(CHANNEL + "?tallystick-schema=" + version).attach("desk");
+        desk.command(OperatorCommand.of("AssetDefinition")
+                .set("newId", 2)
+                .set("symbol", "USD")
+                .set("decimals", 0));
+        var tiers = List.of(new ClearingTerms.Tier(0, 100_000, 50_000));
+        desk.defineClearedInstrument(
+                3, "FUT", "", 0, 1, 0, 1, 1, 100, ClearingTerms.derivative(ClearingKind.FUTURE, 2, 0, 0, tiers));
+        desk.tradingPhase(3, TradingPhase.CONTINUOUS);
+        desk.command(OperatorCommand.of("MarkRequest").set("instrumentId", 3).set("price", 1000));
+        for (int account = 2; account <= 4; account++) {
+            desk.defineAccount(account, 1, "a" + account);
+            desk.command(OperatorCommand.of("DepositRequest")
+                    .set("assetId", 2)
+                    .set("accountId", account)
+                    .set("amount", account == 2 ? 1_000 : 10_000));
+        }
+        desk.order(3).account(2).buy(10).limit(1000).send();
+        desk.order(3).account(3).sell(10).limit(1000).send();
+        desk.order(3).account(4).buy(10).limit(940).send();
+
+        desk.command(OperatorCommand.of("MarkRequest").set("instrumentId", 3).set("price", 940));
+        desk.askAgainFrom(1);
+        rig.drain();
+
+        assertEquals(
+                List.of(charge, charge),
+                desk.wire.read().stream()
+                        .filter(each -> each.templateId() == LiquidationReportDecoder.TEMPLATE_ID)
+                        .map(each -> new LiquidationReportDecoder()
+                                .wrapAndApplyHeader(each.bytes(), 0, new MessageHeaderDecoder())
+                                .charge())
+                        .toList());
     }
 
     @Test

@@ -93,7 +93,7 @@ final class ReaderSession implements Runnable, Recipient {
         this.request = request;
         this.reader = reader;
         int version = schemaVersion();
-        older = version < Rules.NEWEST.schemaVersion() ? new OlderFrames(version) : null;
+        older = version < Rules.NEWEST.schemaVersion() ? new OlderFrames(version, request.fromReportSeq() > 0) : null;
     }
 
     /** Only a request for a participant's view states it. */
@@ -299,6 +299,9 @@ final class ReaderSession implements Runnable, Recipient {
     }
 
     private void sendPast(HistorySearch search, ServedMarket.Cut state) throws IOException {
+        if (older != null) {
+            search.addRefunds();
+        }
         searchInTurns(sink -> search.readPast(
                 request,
                 state,

@@ -1,9 +1,11 @@
 package org.tallystick.gateway.feed;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -23,17 +26,25 @@ import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.market.ReplicaOrder;
 import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.EntryIds;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.MmpReportDecoder;
+import org.tallystick.codecs.events.ClosedOutDecoder;
+import org.tallystick.codecs.events.TransferBookedDecoder;
+import org.tallystick.codecs.feed.OwnTransactionDecoder;
+import org.tallystick.codecs.feed.ReaderFrame;
+import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.node.Durability;
+import org.tallystick.testing.Polling;
 
 /**
  * What owners, other participants and the public learn of a position that shrinks, is liquidated, is deleveraged, or expires; and of
@@ -159,6 +170,75 @@ class LiquidationViewTest {
         }
         new View(ALICE, next).assertTold("CLOSE_OUT -200");
         new View(ALICE, next + 1).assertTold();
+    }
+
+    @Test
+    void shouldStateTheNetChargeOnlyToAnOlderReader() throws IOException {
+        try (ReaderLink older = follow(3, Long.MAX_VALUE, 0);
+                ReaderLink newer = follow(4, Long.MAX_VALUE, 0)) {
+            money(older, ReaderFrame.END);
+            money(newer, ReaderFrame.END);
+            enter(BOB, order -> order.sell(250).limit(10_00));
+            enter(ALICE, order -> order.buy(250).limit(10_00));
+            enter(CAROL, order -> order.buy(250).limit(9_20));
+            venue.market.treasury().mark(SYMBOL, new BigDecimal("9.20"));
+
+            assertEquals("event 9875, CLOSE_OUT 9875, REFUND 8725", money(newer, null));
+            assertEquals("event 1150, CLOSE_OUT 9875, CLOSE_OUT 8725", money(older, null));
+        }
+        assertEquals("report 9875, event 9875, CLOSE_OUT 9875, REFUND 8725", pastMoney(4, 0));
+        assertEquals("report 1150, event 1150, CLOSE_OUT 9875, CLOSE_OUT 8725", pastMoney(3, 0));
+        assertEquals("report 9875", pastMoney(4, 1));
+        assertEquals("report 1150", pastMoney(3, 1));
+    }
+
+    private ReaderLink follow(int schemaVersion, long fromSeq, long fromReportSeq) throws IOException {
+        return new ReaderLink(
+                address,
+                embedded.eventStreamConfig().key(venue.keys.get(ALICE)),
+                ReaderLink.request(ReaderRequestKind.FOLLOW)
+                        .greatestSeq(schemaVersion)
+                        .fromSeq(fromSeq)
+                        .fromReportSeq(fromReportSeq));
+    }
+
+    private String pastMoney(int schemaVersion, long fromReportSeq) throws IOException {
+        try (ReaderLink link = follow(schemaVersion, 1, fromReportSeq)) {
+            return money(link, ReaderFrame.END);
+        }
+    }
+
+    /** The liquidation charges and refunds up to a kind of frame; for null, those of the first frame that has any. */
+    private static String money(ReaderLink link, ReaderFrame last) {
+        List<String> amounts = new ArrayList<>();
+        Polling.await("the charges", () -> {
+            ReaderFrame kind = assertDoesNotThrow(link::poll);
+            if (kind == ReaderFrame.PAST || kind == ReaderFrame.TRANSACTION) {
+                UnsafeBuffer frame = new UnsafeBuffer(link.copy());
+                int at = kind == ReaderFrame.PAST ? 0 : OwnTransactionDecoder.BLOCK_LENGTH;
+                int end = at == 0
+                        ? frame.capacity()
+                        : at + new OwnTransactionDecoder().wrap(frame, 0, at, 0).recordsLength();
+                for (Records found = new Records(); at < end; at += found.length()) {
+                    addMoney(found.wrap(frame, at), amounts);
+                }
+            }
+            return last == null ? !amounts.isEmpty() : kind == last;
+        });
+        return String.join(", ", amounts);
+    }
+
+    private static void addMoney(Records found, List<String> amounts) {
+        LiquidationReportDecoder report = new LiquidationReportDecoder();
+        ClosedOutDecoder event = new ClosedOutDecoder();
+        TransferBookedDecoder transfer = new TransferBookedDecoder();
+        if (found.holds(report)) {
+            amounts.add("report " + report.charge());
+        } else if (found.holds(event)) {
+            amounts.add("event " + event.charge());
+        } else if (found.holds(transfer) && (found.isRefund() || transfer.transferKind() == TransferKind.CLOSE_OUT)) {
+            amounts.add(transfer.transferKind() + " " + transfer.amount());
+        }
     }
 
     private void command(OperatorCommand command) {

@@ -189,7 +189,7 @@ final class OlderReadersTest {
     void shouldReplaceNewValuesInEveryFrameOfAView(ReaderFrame kind) {
         ByteBuffer sent = frames(kind, MarkKind.TERMS, MarkKind.FUNDING, MarkKind.UPGRADE);
 
-        new OlderFrames(2).downgrade(sent);
+        new OlderFrames(2, false).downgrade(sent);
 
         assertEquals(frames(kind, MarkKind.COMPUTED, MarkKind.FUNDING, MarkKind.COMPUTED), sent);
     }
@@ -228,7 +228,7 @@ final class OlderReadersTest {
                 record(new MmpResetEncoder(), MmpResetEncoder.BLOCK_LENGTH).byteArray();
         ByteBuffer sent = twoFrames(kind, execution(true), trigger, execution(false), execution(true), reset);
 
-        new OlderFrames(3).downgrade(sent);
+        new OlderFrames(3, false).downgrade(sent);
 
         assertEquals(twoFrames(kind, execution(false), execution(false), execution(false)), sent);
     }
