@@ -9,11 +9,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.client.RequestOutcome;
+import org.tallystick.client.order.Listing;
 import org.tallystick.client.order.QuoteBuilder;
 import org.tallystick.client.protection.Refusal;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.MassQuoteReportDecoder;
+import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.terminal.console.ExitCodes;
@@ -74,6 +77,9 @@ final class QuoteCommand extends DeskCommand {
 
     private final Map<String, Integer> shardsBySymbol = new HashMap<>();
     private final Map<String, CommandFailure> unrouted = new LinkedHashMap<>();
+
+    /** What the message to the present shard replaces; null if unknown. */
+    private List<ReportFormatter> oldQuotes;
 
     /** What became of one side. */
     private interface Outcome {
@@ -204,6 +210,7 @@ final class QuoteCommand extends DeskCommand {
     @Override
     protected int run() {
         QuotePhrase phrase = readWords();
+        oldQuotes = List.of();
         desk().requireRules(isKeptOnDisconnect ? TerminalSession.MAKER_RULES : RULES);
         List<String> symbols = phrase.quotes.keySet().stream()
                 .filter(name -> !isUnited() || shardsBySymbol.get(name) == desk().shard())
@@ -220,8 +227,9 @@ final class QuoteCommand extends DeskCommand {
         RequestOutcome outcome = entries.isEmpty() ? null : send(entries);
         if (outcome == null || !hasGoodPart && !isUnited()) {
             CommandFailure cause = unsent.get(0).cause;
-            check(cause.exitCode() != ExitCodes.WRONG_USAGE, cause.getMessage());
-            throw cause;
+            String text = cause.getMessage() + cancelledQuotes(List.of());
+            check(cause.exitCode() != ExitCodes.WRONG_USAGE, text);
+            throw cause.saying(text);
         }
         List<Sent> sides = entries.values().stream().flatMap(List::stream).toList();
         return tell(symbols, answers(sides, outcome.first(MassQuoteReportDecoder::new)), unsent, outcome);
@@ -276,6 +284,7 @@ final class QuoteCommand extends DeskCommand {
 
     private RequestOutcome send(Map<Integer, List<Sent>> entries) {
         int accountId = directory().ownAccount(accountName).id();
+        oldQuotes = liveQuotes(accountId, entries.keySet());
         QuoteBuilder message = null;
         for (Map.Entry<Integer, List<Sent>> entry : entries.entrySet()) {
             message = message == null
@@ -301,7 +310,9 @@ final class QuoteCommand extends DeskCommand {
         RequestOutcome outcome = desk().request(message::send, () -> "order open");
         MassQuoteReportDecoder report = outcome.first(MassQuoteReportDecoder::new);
         if (report == null) {
-            desk().facts().needsRules(RULES).check(outcome, "CommandRejected", "The quote was rejected.");
+            desk().facts()
+                    .needsRules(RULES)
+                    .check(outcome, "CommandRejected", "The quote was rejected, and the old quotes still stand.");
             throw CommandFailure.outcomeUnknown(
                     "The session has lost its reports.", "order open", desk().participant());
         }
@@ -354,7 +365,8 @@ final class QuoteCommand extends DeskCommand {
         }
         if (!unsent.isEmpty()) {
             Unsent first = unsent.get(0);
-            String text = "Rejected: " + first.offer.phrase() + ".\n" + first.cause.getMessage();
+            String text =
+                    "Rejected: " + first.offer.phrase() + ".\n" + first.cause.getMessage() + cancelledQuotes(answers);
             return fail(
                     json,
                     first.cause.exitCode() == ExitCodes.FAILED
@@ -364,12 +376,49 @@ final class QuoteCommand extends DeskCommand {
         Answer refused =
                 answers.stream().filter(answer -> !answer.stands()).findFirst().orElse(null);
         if (refused != null) {
-            return fail(
-                    json,
-                    new CommandFailure(refused.reason, "Rejected: " + refused.sent.phrase() + ".\n" + why(refused))
-                            .with(refused.refusal));
+            String text = "Rejected: " + refused.sent.phrase() + ".\n" + why(refused) + cancelledQuotes(answers);
+            return fail(json, new CommandFailure(refused.reason, text).with(refused.refusal));
         }
         return isJson() ? print(json) : ExitCodes.DONE;
+    }
+
+    /**
+     * The account's quotes in these instruments, because no report names those that a mass quote cancels. Null if the
+     * list is longer than a page, which would delay the new quote.
+     */
+    private List<ReportFormatter> liveQuotes(int accountId, Set<Integer> instrumentIds) {
+        Listing listing =
+                desk().session().listing().begin(ListKind.PARTICIPANT_ORDERS).account(accountId);
+        if (instrumentIds.size() == 1) {
+            listing.instrument(instrumentIds.iterator().next());
+        }
+        RequestOutcome page = desk().ask(listing::requestPage);
+        ListEndDecoder end = page.first(ListEndDecoder::new);
+        return end == null || end.lastPage() == 0
+                ? null
+                : page.all(ExecutionReportDecoder::new).stream()
+                        .filter(order -> order.flags().quote() && instrumentIds.contains(order.instrumentId()))
+                        .map(order -> new ReportFormatter(desk(), order))
+                        .toList();
+    }
+
+    /** A further line for a rejection that says which old quotes were cancelled; empty if none was. */
+    private String cancelledQuotes(List<Answer> answers) {
+        if (oldQuotes == null) {
+            return "\nAny old quote that was not kept was cancelled: see 'tally order open'.";
+        }
+        List<String> cancelled = oldQuotes.stream()
+                .filter(old -> answers.stream()
+                        .noneMatch(answer -> answer.orderId == old.report().orderId()))
+                .map(old -> new Sent(
+                        old.instrument(),
+                        old.report().side(),
+                        old.report().leavesQty(),
+                        old.report().price(),
+                        0))
+                .map(Sent::phrase)
+                .toList();
+        return cancelled.isEmpty() ? "" : "\nThe old quotes were cancelled: " + String.join(", ", cancelled) + ".";
     }
 
     private String why(Answer refused) {

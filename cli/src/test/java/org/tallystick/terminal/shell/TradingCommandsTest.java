@@ -227,8 +227,12 @@ final class TradingCommandsTest {
                             bad);
                     assertEquals(List.of("4.00"), resting.get(), bad);
                 });
-        seat.type("quote BA bid 1 at 4.001 --as BEA").fails(1, "4.00 or 4.01");
+        seat.type("quote BA bid 1 at 4.001 --as BEA").fails(1, "4.00 or 4.01", "were cancelled: BA bid 1 at 4.00.");
         assertEquals(List.of(), resting.get());
+        seat.type(old, "quote BA bid 1 at 5 ask 1 at 4 --as BEA").fails(1, "were cancelled: BA bid 1 at 5.00.");
+        seat.alone("order quote BB bid 1 at --as BEA").fails(2, "were cancelled: BB bid 1 at 6.00.");
+        assertFalse(seat.type("quote BB bid 1 at 6.001 --as BEA").fails(1).err().contains("cancelled"));
+        assertFalse(seat.type("quote NONE bid 1 at 6 --as BEA").fails(1).err().contains("cancelled"));
 
         seat.type(old, "instrument rename BB BC").done();
         String id = seat.type("quote BB bid 1 at 7 BA bid 1 at 4 --as BEA --json")
