@@ -7,6 +7,7 @@ import java.util.List;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.ShardFile;
@@ -86,6 +87,10 @@ final class ClusterUpgradeCommand extends OperatorCall {
         return status.nodes().stream().allMatch(NodeStatus::isRunning) ? answerFrom(status, false) : null;
     }
 
+    private static boolean hasOldTerms(int version) {
+        return version >= TerminalSession.CLEARING_RULES && !new Rules(version).has(Rules.Feature.FAIR_CLEARING);
+    }
+
     private int tell() {
         if (answer != RejectReason.NONE && answer != RejectReason.RULES_IN_FORCE) {
             throw new IllegalStateException(refusal());
@@ -100,7 +105,7 @@ final class ClusterUpgradeCommand extends OperatorCall {
                     before == null ? "" : " --from-seq " + (before.market().lastSeq() + 1));
         }
         if (answer == RejectReason.NONE
-                && (before == null || before.market().rulesVersion() >= TerminalSession.CLEARING_RULES)) {
+                && (before == null || hasOldTerms((int) before.market().rulesVersion()))) {
             say(OLD_TERMS);
         }
         return ExitCodes.DONE;
