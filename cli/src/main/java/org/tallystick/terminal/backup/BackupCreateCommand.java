@@ -121,7 +121,13 @@ final class BackupCreateCommand extends TallyCommand {
             description = "Merge older increments between new ones, so that the number of files follows the data.")
     private boolean merges;
 
-    @Option(names = "--no-merge", description = "Overrides --merge, which a venue and the Helm chart give.")
+    @Option(
+            names = "--merge-after-upgrade",
+            description = "Merge once the exchange has rules version 5 or newer, or the backup is already merged."
+                    + " A venue and the Helm chart give this.")
+    private boolean mergesAfterUpgrade;
+
+    @Option(names = "--no-merge", description = "Overrides --merge and --merge-after-upgrade.")
     private boolean neverMerges;
 
     @Option(
@@ -164,6 +170,8 @@ final class BackupCreateCommand extends TallyCommand {
                     new BackupJob(writer, sources, progress, (backup, result) -> afterRun(backup, result, progress));
             if (merges && !neverMerges) {
                 job.mergeIncrements();
+            } else if (mergesAfterUpgrade && !neverMerges) {
+                job.mergeIncrementsAfterUpgrade();
             }
             Runnable stop = () -> {
                 purges.stop();

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
         description = {
             "Merges the small increments of a backup into few files. Every event and snapshot stays.",
             "It verifies the new files before it deletes the old, and may be killed at any time. Readers may run meanwhile.",
-            "A running 'tally backup create' must be stopped, or be given --merge instead, as a venue's is.",
+            "A running 'tally backup create' must be stopped, or be given --merge instead.",
             "Releases without this command cannot read a merged backup."
         },
         exitCodeList = {

@@ -134,7 +134,7 @@ final class Venue {
                     "--follow",
                     "--to=" + backup(shard),
                     "--follow-restores",
-                    "--merge",
+                    "--merge-after-upgrade",
                     "--settings=" + home,
                     members.stream().map(Member::toString).collect(Collectors.joining(",", "--members=", ""))));
             if (isSharded()) {

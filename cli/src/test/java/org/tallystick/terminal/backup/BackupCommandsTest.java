@@ -73,19 +73,20 @@ final class BackupCommandsTest {
         assertEquals(ExitCodes.WRONG_USAGE, run("backup create --dir " + node + " --to " + node.resolve("in")).exit);
     }
 
-    @Test
-    void shouldMergeOnlyWhereAskedAndListTheSameIncrements(@TempDir Path dir) throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"--merge", "--merge-after-upgrade"})
+    void shouldMergeOnlyWhereAskedAndListTheSameIncrements(String option, @TempDir Path dir) throws IOException {
         Path to = dir.resolve("b");
         String create = "backup create --dir " + node + " --gateway " + dir + " --to " + to;
         Path tokens = Files.createDirectory(dir.resolve("revoked-tokens"));
         for (int i = 0; i < 13; i++) {
             Files.createFile(tokens.resolve("a" + i));
-            done(create + (i % 2 == 0 ? "" : " --merge --no-merge"));
+            done(create + (i % 2 == 0 ? "" : " --merge --merge-after-upgrade --no-merge"));
         }
         String before = done("backup list --json --from " + to);
         assertEquals(1, Backup.open(to).manifest().format());
 
-        done(create + " --merge");
+        done(create + " " + option);
         assertEquals(2, Backup.open(to).manifest().format());
         assertTrue(done("backup merge --dir " + to).contains("in 13 increments"));
 
