@@ -14,6 +14,7 @@ import java.util.Properties;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.agrona.IoUtil;
 import org.duckdb.DuckDBAppender;
@@ -48,6 +49,10 @@ final class DuckDbStore extends RowStore {
     /** A table of one row: how many rows the other tables had at which checkpoint. */
     private static final String ROW_COUNT = "export_row_count";
 
+    /** The views that read tables or columns which a store lacks while it is kept for a rollback. */
+    private static final Pattern LATER_VIEW =
+            Pattern.compile("VIEW (funding_report|current_debts|current_derivatives) AS");
+
     private final Path file;
     private final boolean isCache;
     private final int memoryMb;
@@ -78,6 +83,8 @@ final class DuckDbStore extends RowStore {
         this.file = file;
         this.isCache = isCache;
         this.memoryMb = memoryMb;
+        // The queries of a cache need all tables, and an older release rebuilds it.
+        migratesAtOnce = isCache;
         schema = MAIN;
         whole = this;
     }
@@ -300,6 +307,15 @@ final class DuckDbStore extends RowStore {
         }
     }
 
+    @Override
+    void migrateAtUpgrade() throws SQLException {
+        run("SET checkpoint_threshold = '0KB'");
+        // No view is made before the tables are migrated, and all are made afterwards.
+        hasNewInstruments = false;
+        whole.scales = null;
+        super.migrateAtUpgrade();
+    }
+
     /** Fits the types of the views to the present rows; in a transaction without rows, for the reason of {@link #create}. */
     private void makeViews() throws SQLException {
         if (!areViewsDue || isCache) {
@@ -315,9 +331,12 @@ final class DuckDbStore extends RowStore {
         if (!schemas.isEmpty() && !needed.equals(scales)) {
             run("BEGIN TRANSACTION");
             for (String each : schemas) {
+                boolean isOlder = hasOlderTables(List.of(each));
                 run("USE " + CATALOG + "." + each);
                 for (String definition : dialect().views()) {
-                    run(needed.fill(hasShards ? UnionViews.inSchema(definition, each) : definition));
+                    if (!isOlder || !LATER_VIEW.matcher(definition).find()) {
+                        run(needed.fill(hasShards ? UnionViews.inSchema(definition, each) : definition));
+                    }
                 }
             }
             run("USE " + CATALOG + "." + MAIN);
@@ -430,7 +449,7 @@ final class DuckDbStore extends RowStore {
     void append(TableRows rows) throws SQLException {
         rowCount += rows.count();
         hasNewInstruments |= rows.table() == ExportTable.INSTRUMENTS || rows.table() == ExportTable.ASSETS;
-        List<Column> columns = rows.table().columns();
+        List<Column> columns = storedColumns(rows.table());
         try (DuckDBAppender appender =
                 connection.createAppender(CATALOG, schema, rows.table().tableName())) {
             for (int row = 0; row < rows.count(); row++) {

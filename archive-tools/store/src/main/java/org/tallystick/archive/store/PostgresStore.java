@@ -48,12 +48,21 @@ final class PostgresStore extends RowStore {
     private static final Pattern INDEX = Pattern.compile("INDEX IF NOT EXISTS (\\w+)");
 
     private final PostgresAddress address;
+
+    /** The store of all shards; null unless this store is a shard. */
+    private final PostgresStore whole;
+
     private final CopyRows rows = new CopyRows();
     private Connection connection;
 
     PostgresStore(PostgresAddress address) {
+        this(address, null);
+    }
+
+    private PostgresStore(PostgresAddress address, PostgresStore whole) {
         super(address.shown(), Dialect.POSTGRES);
         this.address = address;
+        this.whole = whole;
     }
 
     @Override
@@ -77,10 +86,28 @@ final class PostgresStore extends RowStore {
         return missingEvents(Math.max(0, at.lastSeq() - COUNTED_EVENTS), at);
     }
 
-    /** Replacing a view waits for all who read it, so an equal one stays. Replacing a function waits for no reader. */
+    /**
+     * Replacing a view waits for all who read it, so an equal one stays. Replacing a function waits for no reader. A store that
+     * is kept for a rollback keeps its views, because the older release could not remove their new columns.
+     */
     @Override
     void opened(ExportCheckpoint at) throws SQLException {
-        define(dialect().views());
+        define(version() < ExportTable.VERSION ? List.of() : dialect().views());
+    }
+
+    /** Shards migrate in turn, under the lock of the whole store. The last one replaces the merged views. */
+    @Override
+    void migrateAtUpgrade() throws SQLException {
+        if (whole == null) {
+            super.migrateAtUpgrade();
+            return;
+        }
+        synchronized (whole) {
+            whole.connect();
+            whole.lock();
+            super.migrateAtUpgrade();
+            whole.unite(whole.shards());
+        }
     }
 
     @Override
@@ -89,7 +116,7 @@ final class PostgresStore extends RowStore {
         if (schema.getBytes(StandardCharsets.UTF_8).length > LONGEST_NAME) {
             throw new ExportException(name() + ": PostgreSQL would cut the name " + schema + "; name a shorter schema");
         }
-        return new PostgresStore(address.withSchema(schema)).expect(number);
+        return new PostgresStore(address.withSchema(schema), this).expect(number);
     }
 
     @Override
@@ -212,7 +239,7 @@ final class PostgresStore extends RowStore {
 
     @Override
     void append(TableRows added) throws SQLException {
-        rows.copy(connection.unwrap(PGConnection.class).getCopyAPI(), added);
+        rows.copy(connection.unwrap(PGConnection.class).getCopyAPI(), added, storedColumns(added.table()));
     }
 
     @Override
@@ -224,6 +251,9 @@ final class PostgresStore extends RowStore {
     void complete() throws SQLException {
         run("SET maintenance_work_mem TO '256MB'");
         for (ExportTable table : ExportTable.values()) {
+            if (table.since() > version()) {
+                continue;
+            }
             for (String definition : StoreTables.indexes(table)) {
                 // Even with IF NOT EXISTS, the statement locks the table first.
                 Matcher index = INDEX.matcher(definition);
@@ -254,10 +284,10 @@ final class PostgresStore extends RowStore {
         /** Has room for a row behind a full chunk. */
         private final ByteBuffer buffer = ByteBuffer.allocate(2 * CHUNK_BYTES);
 
-        void copy(CopyManager manager, TableRows rows) throws SQLException {
+        void copy(CopyManager manager, TableRows rows, List<Column> columns) throws SQLException {
             List<String> names = new ArrayList<>();
             List<byte[][]> words = new ArrayList<>();
-            for (Column column : rows.table().columns()) {
+            for (Column column : columns) {
                 names.add(column.storeName());
                 if (column.kind() == ColumnKind.TIME) {
                     names.add(column.timestampName());
@@ -272,7 +302,7 @@ final class PostgresStore extends RowStore {
                 buffer.clear().put(SIGNATURE).putInt(0).putInt(0);
                 for (int row = 0; row < rows.count(); row++) {
                     buffer.putShort((short) names.size());
-                    put(rows, row, words);
+                    put(rows, row, columns, words);
                     if (buffer.position() >= CHUNK_BYTES) {
                         copy.writeToCopy(buffer.array(), 0, buffer.position());
                         buffer.clear();
@@ -291,8 +321,7 @@ final class PostgresStore extends RowStore {
             }
         }
 
-        private void put(TableRows rows, int row, List<byte[][]> words) {
-            List<Column> columns = rows.table().columns();
+        private void put(TableRows rows, int row, List<Column> columns, List<byte[][]> words) {
             for (int i = 0; i < columns.size(); i++) {
                 ColumnKind kind = columns.get(i).kind();
                 if (kind.isWide() && rows.text(row, i) != null) {

@@ -1,6 +1,5 @@
 package org.tallystick.archive.store;
 
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.tallystick.archive.table.ExportOptions;
-import org.tallystick.archive.table.ExportTable;
 
 /**
  * A store of several shards. Each has a schema with its own tables and checkpoint, and is a {@link RowStore} that one
@@ -35,15 +33,22 @@ public final class ShardedStore implements AutoCloseable {
         whole.tell(notices).working(() -> {
             whole.prepare(options);
             SortedSet<Integer> all = new TreeSet<>(whole.shards());
+            // The views need the same columns in all shards, and a new shard has the newest.
+            boolean addsShard = !all.containsAll(shards);
             for (int other : all) {
-                if (!shards.contains(other) && isOlder(other)) {
+                String schema = whole.schemaOf(other);
+                if (!shards.contains(other)
+                        && whole.hasOlderTables(List.of(schema))
+                        && (addsShard || !whole.mayRollBack(schema + "."))) {
                     try (RowStore older = whole.shard(other)) {
+                        older.migratesAtOnce = true;
                         older.tell(notices).open(options);
                     }
                 }
             }
             for (int number : shards) {
                 RowStore shard = whole.shard(number).tell(notices);
+                shard.migratesAtOnce = addsShard;
                 opened.add(shard);
                 shard.openEarly(options);
                 stores.put(number, shard);
@@ -56,12 +61,6 @@ public final class ShardedStore implements AutoCloseable {
             whole.unite(List.copyOf(all));
         });
         return stores;
-    }
-
-    /** The views need the same columns in all shards. */
-    private boolean isOlder(int shard) throws SQLException {
-        return whole.number("SELECT schema_version FROM " + whole.schemaOf(shard) + "." + StoreTables.CHECKPOINT)
-                < ExportTable.VERSION;
     }
 
     /** Opens it for reading, and returns its shards, whose stores are not open yet. */
