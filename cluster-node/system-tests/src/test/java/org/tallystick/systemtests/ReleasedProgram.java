@@ -1,15 +1,11 @@
 package org.tallystick.systemtests;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.testing.Polling;
+import org.tallystick.testing.Release;
 import org.tallystick.testing.TestJvm;
 
 /** A program of {@code src/test/resources/released}, compiled and run with the client's jars of one release. */
@@ -36,42 +33,12 @@ final class ReleasedProgram implements AutoCloseable {
         new Thread(() -> process.inputReader().lines().forEach(output::add), name).start();
     }
 
-    /**
-     * The class path of a release's client. Its jars are below {@code released-COMMIT} in the folder that {@code
-     * TALLYSTICK_RELEASES} names, or else in {@code target}. Missing ones are built from the history.
-     */
+    /** The class path of a release's client. */
     static String classPath(String commit) throws IOException, InterruptedException {
-        String kept = System.getenv("TALLYSTICK_RELEASES");
-        Path folder =
-                Path.of(kept == null ? "target" : kept, "released-" + commit).toAbsolutePath();
-        if (clientJars(folder).size() < 2) {
-            Files.createDirectories(folder);
-            String export = "git -C \"$0\" archive " + commit + " | tar -x";
-            assumeTrue(run(folder, export), "this checkout lacks commit " + commit);
-            assertTrue(run(folder, "mvn -B -q -pl client/api -am package -Dmaven.test.skip"), commit + " builds");
-        }
-        assertEquals(2, clientJars(folder).size(), "the jars of the codecs and the client below " + folder);
         Stream<String> aeron = Stream.of(TestJvm.CLASS_PATH.split(File.pathSeparator))
                 .filter(jar -> jar.matches(".*(aeron-\\w+|agrona)-[\\d.]+jar"));
-        return Stream.concat(clientJars(folder).stream(), aeron).collect(Collectors.joining(File.pathSeparator));
-    }
-
-    private static List<String> clientJars(Path folder) throws IOException {
-        try (Stream<Path> files = Files.isDirectory(folder) ? Files.walk(folder) : Stream.empty()) {
-            return files.map(Path::toString)
-                    .filter(file -> file.matches(".*(codecs|client-api)(-[\\d.]+(-SNAPSHOT)?)?\\.jar"))
-                    .toList();
-        }
-    }
-
-    /** In the command, {@code $0} is the root of this checkout. */
-    private static boolean run(Path folder, String command) throws IOException, InterruptedException {
-        Process shell = new ProcessBuilder("sh", "-c", command, System.getProperty("tallystick.root"))
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
-        shell.getInputStream().transferTo(System.err);
-        return shell.waitFor() == 0;
+        return Stream.concat(Release.of(commit).clientJars().stream(), aeron)
+                .collect(Collectors.joining(File.pathSeparator));
     }
 
     ReleasedProgram send(String line) {
