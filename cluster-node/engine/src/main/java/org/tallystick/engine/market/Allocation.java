@@ -124,14 +124,14 @@ final class Allocation {
             if (!budget.mayUncross()) {
                 return false;
             }
-            budget.onUncrossed();
-            if (links.keepApart(sell, buy) || !links.followPosition(buy) || !links.followPosition(sell)) {
-                continue;
-            }
-            if (!canTrade) {
+            boolean dropsOut = links.keepApart(sell, buy) || !links.followPosition(buy) || !links.followPosition(sell);
+            if (!dropsOut && !canTrade) {
                 break;
             }
-            trade(instrument, buy, sell, price);
+            budget.onUncrossed();
+            if (!dropsOut) {
+                trade(instrument, buy, sell, price);
+            }
         }
         return true;
     }
