@@ -50,9 +50,12 @@ final class MakerCancels {
         protection.closeWindow();
         int visits = findCovered(protection);
         for (int i = covered.size() - 1; i >= 0; i--) {
-            if (orders.isLive(covered.getInt(i))
-                    && !cancellations.postpone(covered.getInt(i), CancelReason.MMP_TRIGGERED)) {
-                cancel(covered.getInt(i));
+            int order = covered.getInt(i);
+            if (orders.isLive(order) && cancellations.postpone(order, CancelReason.MMP_TRIGGERED)) {
+                // The order stays live, so the next trigger must find it, as it would after a restart.
+                protection.searchedOrderId = 0;
+            } else if (orders.isLive(order)) {
+                cancel(order);
             }
         }
         budget.report(
