@@ -46,7 +46,7 @@ public record Fields(String message, Map<String, Object> values) {
     }
 
     /** Another message with all these fields. */
-    Fields renamed(String other) {
+    public Fields renamed(String other) {
         return new Fields(other, values);
     }
 

@@ -33,7 +33,7 @@ final class ReferenceAmendment {
         this.market = market;
         this.command = command;
         instrument = ReferenceChecks.instrument(market, command);
-        refuseIf(instrument.uncross != null, RejectReason.WORK_PENDING);
+        refuseIf(market.phases.isUnfinished(instrument), RejectReason.WORK_PENDING);
         contract = instrument.contract;
         old = instrument.listing;
         next = checkedSizes();

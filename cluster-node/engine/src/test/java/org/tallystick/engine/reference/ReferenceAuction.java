@@ -34,9 +34,9 @@ public record ReferenceAuction(Rule rule, Long price, BigInteger volume, BigInte
             new ReferenceAuction(Rule.NOT_CROSSED, null, BigInteger.ZERO, BigInteger.ZERO);
     private static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);
 
-    static ReferenceAuction at(ReferenceInstrument book, long price) {
-        BigInteger bought = ReferenceInstrument.sum(those(book.inAuction(true), buy -> buy.accepts(price)));
-        BigInteger sold = ReferenceInstrument.sum(those(book.inAuction(false), sell -> sell.accepts(price)));
+    private static ReferenceAuction at(List<ReferenceOrder> buys, List<ReferenceOrder> sells, long price) {
+        BigInteger bought = ReferenceInstrument.sum(those(buys, buy -> buy.accepts(price)));
+        BigInteger sold = ReferenceInstrument.sum(those(sells, sell -> sell.accepts(price)));
         return new ReferenceAuction(Rule.GIVEN, price, bought.min(sold), bought.subtract(sold));
     }
 
@@ -44,12 +44,12 @@ public record ReferenceAuction(Rule rule, Long price, BigInteger volume, BigInte
         return new ReferenceAuction(decisive, price, volume, surplus);
     }
 
-    /** At the best price among the limit prices in the book. */
-    static ReferenceAuction best(ReferenceInstrument book) {
-        TreeSet<Long> prices = pricesIn(book);
+    /** At the best price among the limit prices of the orders that count. */
+    static ReferenceAuction best(ReferenceInstrument book, List<ReferenceOrder> buys, List<ReferenceOrder> sells) {
+        TreeSet<Long> prices = pricesIn(book, buys, sells);
 
         List<ReferenceAuction> left = new ArrayList<>();
-        prices.forEach(price -> left.add(at(book, price)));
+        prices.forEach(price -> left.add(at(buys, sells, price)));
 
         BigInteger volume = left.stream().map(ReferenceAuction::volume).reduce(BigInteger.ZERO, BigInteger::max);
         if (volume.signum() == 0) {
@@ -96,21 +96,25 @@ public record ReferenceAuction(Rule rule, Long price, BigInteger volume, BigInte
         return nearest.by(equallyNear ? Rule.HIGHER_OF_EQUALLY_NEAR : Rule.NEAREST_TO_LAST_PRICE);
     }
 
-    private static TreeSet<Long> pricesIn(ReferenceInstrument book) {
-        TreeSet<Long> prices = new TreeSet<>(book.buys.keySet());
-        prices.addAll(book.sells.keySet());
-        if (book.currentPrice != null
-                && !book.queue(Standing.IN_AUCTION, true).isEmpty()
-                && !book.queue(Standing.IN_AUCTION, false).isEmpty()) {
+    private static TreeSet<Long> pricesIn(
+            ReferenceInstrument book, List<ReferenceOrder> buys, List<ReferenceOrder> sells) {
+        TreeSet<Long> prices = new TreeSet<>();
+        boolean bothHaveMarketOrders = true;
+        for (List<ReferenceOrder> side : List.of(buys, sells)) {
+            List<ReferenceOrder> limits = those(side, order -> order.standing == Standing.ACTIVE);
+            limits.forEach(order -> prices.add(order.price));
+            bothHaveMarketOrders &= limits.size() < side.size();
+        }
+        if (book.currentPrice != null && bothHaveMarketOrders) {
             prices.add(book.lastPriceOnTick());
         }
         return prices;
     }
 
     /** How many of the candidate prices are such that both sides would trade there. */
-    static long crossedPrices(ReferenceInstrument book) {
-        return pricesIn(book).stream()
-                .filter(price -> at(book, price).volume.signum() > 0)
+    static long crossedPrices(ReferenceInstrument book, List<ReferenceOrder> buys, List<ReferenceOrder> sells) {
+        return pricesIn(book, buys, sells).stream()
+                .filter(price -> at(buys, sells, price).volume.signum() > 0)
                 .count();
     }
 

@@ -9,6 +9,7 @@ import java.util.function.LongUnaryOperator;
 /** The work budget: section 23 of the matching rules. */
 final class ReferenceBudget {
     private static final long UNLIMITED = Long.MAX_VALUE / 2;
+    private static final long MOST_SLICES = 256;
 
     private final ReferenceMarket market;
     private final Map<Integer, Long> debts = new HashMap<>();
@@ -136,13 +137,29 @@ final class ReferenceBudget {
     }
 
     long unitLimit(ReferenceOrder aggressor) {
-        if (!applies() || aggressor.isAllOrNothing()) {
-            return UNLIMITED;
-        }
+        return !applies() || aggressor.isAllOrNothing() ? UNLIMITED : unitsLeft(aggressor);
+    }
+
+    private long unitsLeft(ReferenceOrder aggressor) {
         if (isHouse(aggressor)) {
             return exchangeUnits() - houseUnits;
         }
         return inTurn == null ? commandUnits(aggressor) : unitsOfTurn(inTurn);
+    }
+
+    /** How many slices an aggressor refreshes before it takes icebergs whole. */
+    long slicesOf(ReferenceOrder aggressor) {
+        if (!applies() || !market.isFirm()) {
+            return UNLIMITED;
+        }
+        long full = inTurn == null ? allowance() : 2 * step();
+        long used = Math.max(0, full - unitsLeft(aggressor));
+        return Math.min(MOST_SLICES, Math.min(fillLimit(aggressor) / 2, (step() - used) / 32));
+    }
+
+    /** The same for an uncross, over all its parts. */
+    long slicesOfUncross() {
+        return applies() ? step() : maxFills();
     }
 
     private long commandUnits(ReferenceOrder aggressor) {

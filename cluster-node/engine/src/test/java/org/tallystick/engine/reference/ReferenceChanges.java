@@ -18,7 +18,7 @@ record ReferenceChanges(ReferenceMarket market, ReferenceExchange.Access access)
         try {
             ReferenceOrder order = checkFound(request);
             switch (request.kind()) {
-                case CANCEL -> market.cancel(order, CancelReason.REQUESTED);
+                case CANCEL -> cancel(order);
                 case STATUS -> market.events.add(new Event.Status(order.state()));
                 case REDUCE -> reduce(order, request.quantity());
                 default -> replace(request, order, checkReplace(request, order));
@@ -53,9 +53,19 @@ record ReferenceChanges(ReferenceMarket market, ReferenceExchange.Access access)
         return order;
     }
 
+    private void cancel(ReferenceOrder order) {
+        if (market.waits.defersCancel(order, CancelReason.REQUESTED, RareCase.CANCEL_WAITS)) {
+            market.events.add(new Event.Status(order.state()));
+        } else {
+            market.cancel(order, CancelReason.REQUESTED);
+        }
+    }
+
     private void reduce(ReferenceOrder order, long quantity) {
         ReferenceChecks.checkQuantity(market.instrumentOf(order), quantity, null);
-        if (quantity >= order.open) {
+        if (market.waits.defersReduce(order, quantity)) {
+            market.events.add(new Event.Status(order.state()));
+        } else if (quantity >= order.open) {
             market.cancel(order, CancelReason.REDUCED_TO_ZERO);
         } else {
             market.reduce(order, quantity);

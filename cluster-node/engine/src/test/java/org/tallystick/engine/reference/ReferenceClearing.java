@@ -271,13 +271,15 @@ final class ReferenceClearing {
         blameIf(spendsLocked, RejectReason.STALE_PRICE, "tradeId");
     }
 
-    /** The available balances of a trade's accounts that are locked. */
+    /** How much of their available balances stale prices lock for a trade's accounts. */
     private Map<ReferenceMargins, BigInteger> lockedAvailable(Event.Trade trade) {
         Map<ReferenceMargins, BigInteger> locked = new HashMap<>();
         for (int asset : contractOf(trade).assetIds()) {
             for (Event.TradeSide side : List.of(trade.buy(), trade.sell())) {
                 ReferenceMargins margins = ReferenceMargins.of(market, side.accountId(), asset);
-                if (margins.isLocked()) {
+                if (market.isFirm()) {
+                    locked.put(margins, margins.available().min(new ReferenceLocks(margins).ofStalePrices()));
+                } else if (margins.isLocked()) {
                     locked.put(margins, margins.available());
                 }
             }

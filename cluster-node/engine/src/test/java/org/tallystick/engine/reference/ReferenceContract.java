@@ -37,6 +37,10 @@ final class ReferenceContract {
 
     Long mark;
     Long index;
+    
+    /** From version 6 on: whether a mark price was given since the last index price. */
+    boolean isMarkGiven;
+
     boolean expired;
     long lastCycleNs;
 

@@ -94,10 +94,13 @@ public final class ReferenceExchange {
         if (bringsCover) {
             beginTransaction(false);
         }
+        market.noteIf(
+                version >= 6 && !market.isFirm() && market.instruments.keySet().stream().anyMatch(this::isUncrossing),
+                RareCase.UPGRADE_IN_UNCROSS);
         market.rulesVersion = Math.max(market.rulesVersion, version);
         if (bringsCover) {
             market.instruments.values().forEach(market.schedules::tellNext);
-            expireDueOrders(false);
+            expireDueOrders();
             market.marks.upgrade();
         }
         if (!wasFair) {
@@ -134,9 +137,10 @@ public final class ReferenceExchange {
             resetClock();
         }
         beginTransaction(statesTime);
-        expireDueOrders(byTimer);
         if (byTimer) {
-            market.phases.continueUncrosses();
+            continueUncrossesAndExpire();
+        } else {
+            expireDueOrders();
         }
         market.schedules.takeDueSteps(byTimer);
         boolean isNoRow = request instanceof Request.Command command
@@ -196,10 +200,21 @@ public final class ReferenceExchange {
                 && market.instruments.values().stream().allMatch(each -> each.timetable.calendar == null);
     }
 
-    private void expireDueOrders(boolean byTimer) {
-        if (byTimer) {
-            market.instruments.values().forEach(instrument -> instrument.dueOrdersLeft = false);
+    private void continueUncrossesAndExpire() {
+        market.instruments.values().forEach(instrument -> instrument.dueOrdersLeft = false);
+        if (!market.isFirm()) {
+            expireDueOrders();
         }
+        boolean hasContinued = market.phases.continueUncrosses();
+        if (market.isFirm()) {
+            expireDueOrders();
+        }
+        if (hasContinued) {
+            new ReferenceSettling(market, false).settle();
+        }
+    }
+
+    private void expireDueOrders() {
         List<ReferenceOrder> due = those(
                 market.live.values(), order -> market.isOverdue(order) && !market.instrumentOf(order).dueOrdersLeft);
         due.sort(Comparator.comparing(order -> order.terms.get(StatedTerm.EXPIRE_TIME)));
@@ -314,6 +329,12 @@ public final class ReferenceExchange {
     /** Whether an instrument's book is crossed or locked. */
     public boolean isCrossed(int instrumentId) {
         return market.instruments.get(instrumentId).isCrossedOrLocked();
+    }
+
+    /** Whether timer events have yet to finish an instrument's uncross, or to apply what has waited for it. */
+    public boolean isUncrossing(int instrumentId) {
+        ReferenceInstrument instrument = market.instruments.get(instrumentId);
+        return instrument != null && market.phases.isUnfinished(instrument);
     }
 
     /** Whether an instrument's day orders are still being expired. */

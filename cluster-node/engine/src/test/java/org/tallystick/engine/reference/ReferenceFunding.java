@@ -22,6 +22,8 @@ record ReferenceFunding(ReferenceMarket market) {
     static final long BILLION = 1_000_000_000;
 
     private static final long MILLISECOND_NS = 1_000_000;
+    private static final long USUAL_MOST_RATE = 7_500_000;
+    private static final int MOST_PARTS = 8;
 
     /** So many nanoseconds have passed since the last transaction. */
     void pass(long timeNs) {
@@ -49,7 +51,13 @@ record ReferenceFunding(ReferenceMarket market) {
                     ? contract.safeguards.stepPpm() * BILLION / MILLION
                     : share(big(BILLION), contract.safeguards.step(), contract.mark, RoundingMode.DOWN)
                             .longValueExact();
-            blameIf(Math.abs(rate) > most, RejectReason.PRICE_JUMP, "rate", rate < 0 ? -most : most);
+            long furthest = market.isFirm() ? Math.min(Math.max(most, USUAL_MOST_RATE), MOST_PARTS * most) : most;
+            blameIf(Math.abs(rate) > furthest, RejectReason.PRICE_JUMP, "rate", rate < 0 ? -furthest : furthest);
+            for (long parts = rate == 0 ? 1 : (Math.abs(rate) + most - 1) / most; parts > 1; parts--) {
+                market.note(RareCase.FUNDING_IN_PARTS);
+                pay(instrument, rate / parts, null);
+                rate -= rate / parts;
+            }
         }
         pay(instrument, rate, null);
     }

@@ -130,19 +130,41 @@ record ReferenceFunds(ReferenceMarket market) {
             market.note(RareCase.MARKET_ORDER_FACES_NOBODY);
             return;
         }
-        int account = order.request.accountId();
-        refuseIf(
-                !hasRoom(instrument, account) || !market.quotas.allowsPosition(instrument, account),
-                RejectReason.BOUND_REACHED);
+        checkRoom(order);
         if (lacksLimit) {
             takeWorstLimit(order, best.price, others);
         } else if (replaced == null || needsCover || !isNoDearer(order, replaced, others)) {
             checkMoney(order, others);
         }
-        boolean raisesHold = holdOf(order).compareTo(replaced == null ? ZERO : replaced.held) > 0;
         refuseIf(
-                market.noteIf(raisesHold && marginsWith(order, others).isLocked(), RareCase.LOCKED_SPOT_ORDER),
-                RejectReason.STALE_PRICE);
+                holdsLockedCash(order, replaced == null ? ZERO : replaced.held, others), RejectReason.STALE_PRICE);
+    }
+
+    private void checkRoom(ReferenceOrder order) {
+        ReferenceInstrument instrument = market.instrumentOf(order);
+        int account = order.request.accountId();
+        refuseIf(
+                !hasRoom(instrument, account) || !market.quotas.allowsPosition(instrument, account),
+                RejectReason.BOUND_REACHED);
+    }
+
+    private boolean holdsLockedCash(ReferenceOrder order, BigInteger heldBefore, List<ReferenceOrder> others) {
+        return market.noteIf(
+                holdOf(order).compareTo(heldBefore) > 0
+                        && marginsWith(order, others).isLocked(),
+                RareCase.LOCKED_SPOT_ORDER);
+    }
+
+    /** The worst price at which a new market order would pass. Throws if it passes at none. */
+    long worstPrice(ReferenceOrder order) {
+        ReferenceInstrument instrument = market.instrumentOf(order);
+        List<ReferenceOrder> others = countedOrders(order.request.accountId());
+        if (instrument.isDerivative()) {
+            checkExposure(order, null, others);
+        }
+        checkRoom(order);
+        takeWorstLimit(order, instrument.furthestStopPrice(!order.isBuy()), others);
+        return order.price;
     }
 
     private boolean isHarmless(ReferenceOrder order, ReferenceOrder replaced) {
@@ -156,7 +178,7 @@ record ReferenceFunds(ReferenceMarket market) {
         ReferenceInstrument derivative = market.instrumentOf(order);
         ReferenceMargins after = marginsWith(order, others);
         if (derivative.contract.safeguards.isStale(market.nowNs)
-                || market.noteIf(after.isLocked(), RareCase.LOCKED_BY_OTHER_DERIVATIVE)) {
+                || market.noteIf(!market.isFirm() && after.isLocked(), RareCase.LOCKED_BY_OTHER_DERIVATIVE)) {
             refuseIf(!after.fits(order), RejectReason.STALE_PRICE);
             market.note(RareCase.FITS_WHILE_STALE);
         }
@@ -221,11 +243,13 @@ record ReferenceFunds(ReferenceMarket market) {
         ReferenceOrder trial = order.copy();
         trial.price = bestPrice;
         checkMoney(trial, others);
+        refuseIf(market.isFirm() && holdsLockedCash(trial, ZERO, others), RejectReason.STALE_PRICE);
         order.price = market.instrumentOf(order).furthestPrice(order.isBuy(), price -> {
             trial.price = price;
             ReferenceMargins margins = marginsWith(trial, others);
             return (margins.available().signum() >= 0 || passesAsReducing(trial, margins))
-                    && !market.noteIf(margins.spendsLockedCash(trial), RareCase.LOCK_LIMITS_MARKET_ORDER);
+                    && !market.noteIf(margins.spendsLockedCash(trial), RareCase.LOCK_LIMITS_MARKET_ORDER)
+                    && !(market.isFirm() && holdsLockedCash(trial, ZERO, others));
         });
         market.note(RareCase.MARKET_ORDER_GOT_LIMIT);
     }
@@ -262,7 +286,7 @@ record ReferenceFunds(ReferenceMarket market) {
         return (reason == RejectReason.INSUFFICIENT_FUNDS || reason == RejectReason.STALE_PRICE)
                 && order.request.runsAsMarketOrder()
                 && (order.standing == Standing.IN_AUCTION
-                        || best != null && !instrument.protection.letsThrough(best.price))
+                        || best != null && !instrument.protection.letsThrough(market, order.isBuy(), best.price))
                 && market.trading.waitAtBand(order);
     }
 
@@ -271,22 +295,25 @@ record ReferenceFunds(ReferenceMarket market) {
         try {
             check(active, null, List.of());
         } catch (ReferenceChecks.FailedCheck failed) {
-            RareCase wait = order.standing == Standing.IN_AUCTION
-                    ? RareCase.UNFUNDED_STOP_LEAVES_AUCTION
-                    : RareCase.UNFUNDED_STOP_WAITS_AT_BAND;
-            if (market.noteIf(waitsUnfunded(order, failed.reason), wait)) {
-                return true;
-            }
-            market.cancel(
-                    order,
-                    switch (failed.reason) {
-                        case BOUND_REACHED -> CancelReason.POSITION_BOUND;
-                        case LIMIT_EXCEEDED -> CancelReason.POSITION_LIMIT;
-                        default -> CancelReason.valueOf(failed.reason.name());
-                    });
+            fail(order, failed.reason);
             return true;
         }
-
         return false;
+    }
+
+    /** An order that was about to count has failed its check. It waits at a band, or is cancelled. */
+    void fail(ReferenceOrder order, RejectReason reason) {
+        RareCase wait = order.standing == Standing.IN_AUCTION
+                ? RareCase.UNFUNDED_STOP_LEAVES_AUCTION
+                : RareCase.UNFUNDED_STOP_WAITS_AT_BAND;
+        if (!market.noteIf(waitsUnfunded(order, reason), wait)) {
+            market.cancel(
+                    order,
+                    switch (reason) {
+                        case BOUND_REACHED -> CancelReason.POSITION_BOUND;
+                        case LIMIT_EXCEEDED -> CancelReason.POSITION_LIMIT;
+                        default -> CancelReason.valueOf(reason.name());
+                    });
+        }
     }
 }

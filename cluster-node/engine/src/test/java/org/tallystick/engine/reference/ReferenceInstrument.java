@@ -223,12 +223,12 @@ final class ReferenceInstrument {
     }
 
     /** The triggered orders that can execute, in their sequence. */
-    List<ReferenceOrder> executable() {
+    List<ReferenceOrder> executable(ReferenceMarket market) {
         List<ReferenceOrder> orders = new ArrayList<>();
         for (boolean buy : List.of(true, false)) {
             orders.addAll(those(
                     queue(Standing.AT_BAND, buy),
-                    stop -> bestAgainst(buy) != null && protection.letsThrough(bestAgainst(buy).price)));
+                    stop -> bestAgainst(buy) != null && protection.letsThrough(market, buy, bestAgainst(buy).price)));
         }
         orders.addAll(queue(Standing.ELECTED));
         return orders;
@@ -239,6 +239,25 @@ final class ReferenceInstrument {
         List<ReferenceOrder> orders = queue(Standing.IN_AUCTION, buy);
         orders.addAll(inOrder(buy ? buys : sells));
         return orders;
+    }
+
+    /** Whether the first buy and the first sell of an uncross cross each other. */
+    boolean firstOrdersCross() {
+        List<ReferenceOrder> bids = inAuction(true);
+        List<ReferenceOrder> asks = inAuction(false);
+        return !bids.isEmpty() && !asks.isEmpty() && bids.get(0).crosses(asks.get(0));
+    }
+
+    /** Whether an uncross has anything to do. Market orders alone need a current price. */
+    boolean needsUncross() {
+        return firstOrdersCross() && (currentPrice != null || restingOrders() > 0);
+    }
+
+    /** Whether both sides have orders that can trade at an auction price. */
+    boolean tradesAt(long price) {
+        return firstOrdersCross()
+                && inAuction(true).get(0).accepts(price)
+                && inAuction(false).get(0).accepts(price);
     }
 
     /** All orders that have a place, as the close visits them. */

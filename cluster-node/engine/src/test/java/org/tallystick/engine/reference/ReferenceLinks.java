@@ -46,13 +46,18 @@ final class ReferenceLinks {
         return order.terms.has(link) ? market.live.get(order.terms.get(link)) : null;
     }
 
+    /** The other order of a pair, or null. */
+    ReferenceOrder partnerOf(ReferenceOrder order) {
+        return linked(order, OCO_ORDER_ID);
+    }
+
     /** The entry of a leg, or null. */
     ReferenceOrder entryOf(ReferenceOrder order) {
         return isLeg(order) ? linked(order, BRACKET_ORDER_ID) : null;
     }
 
     /** The legs of an entry; nothing for any other order. */
-    private List<ReferenceOrder> legsOf(ReferenceOrder order) {
+    List<ReferenceOrder> legsOf(ReferenceOrder order) {
         ReferenceOrder first = isLeg(order) ? null : linked(order, BRACKET_ORDER_ID);
         if (first == null) {
             return List.of();

@@ -229,7 +229,8 @@ final class ReferenceLiquidation {
                     margins,
                     those(
                             margins.ordersIn(instrument),
-                            order -> !market.noteIf(margins.reduces(order), RareCase.REDUCING_ORDER_STAYS)));
+                            order -> !market.noteIf(margins.reduces(order), RareCase.REDUCING_ORDER_STAYS)
+                                    && !market.noteIf(market.waits.isNeeded(order), RareCase.MARGIN_CALL_SPARES_ORDER)));
         }
     }
 

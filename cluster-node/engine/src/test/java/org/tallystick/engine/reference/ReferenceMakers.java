@@ -221,8 +221,8 @@ final class ReferenceMakers {
         triggered.clear();
     }
 
-    private void cancel(ReferenceOrder order) {
-        if (order.open == 0) {
+    void cancel(ReferenceOrder order) {
+        if (order.open == 0 || market.waits.defersCancel(order, CancelReason.MMP_TRIGGERED, RareCase.MMP_CANCEL_WAITS)) {
             return;
         }
         ReferenceOrder entry = market.links.entryOf(order);

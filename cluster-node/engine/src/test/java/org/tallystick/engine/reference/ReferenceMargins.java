@@ -29,7 +29,7 @@ record ReferenceMargins(ReferenceMarket market, int accountId, int assetId, List
                         each.isDerivative() && each.contract.quoteAssetId == assetId && each.contract.mark != null);
     }
 
-    private BigInteger overDerivatives(Function<ReferenceInstrument, BigInteger> figure) {
+    BigInteger overDerivatives(Function<ReferenceInstrument, BigInteger> figure) {
         return derivatives().map(figure).reduce(ZERO, BigInteger::add);
     }
 
@@ -162,18 +162,27 @@ record ReferenceMargins(ReferenceMarket market, int accountId, int assetId, List
                 && derivatives().noneMatch(each -> market.funds.accountsIn(each).contains(accountId));
     }
 
+    /** Whether the available balance is less than doubtful prices lock. Version 5 locks all of it or nothing. */
     boolean isLocked() {
+        if (market.isFirm()) {
+            BigInteger locked = new ReferenceLocks(of(market, accountId, assetId)).all();
+            return locked.signum() > 0
+                    && !market.noteIf(available().compareTo(locked) >= 0, RareCase.LOCK_LEAVES_ENOUGH);
+        }
         return market.isFair()
                 && derivatives()
                         .anyMatch(
                                 each -> quantity(each).signum() != 0 && each.contract.safeguards.isStale(market.nowNs));
     }
 
-    /** Whether the account is locked, and closing the position at the limit of an order that fits would cost more than its share. */
+    /** Whether the account is locked, and an order does not fit, or closing the position at its limit would cost more than its share. */
     boolean spendsLockedCash(ReferenceOrder order) {
         ReferenceInstrument instrument = market.instrumentOf(order);
         if (!instrument.isDerivative() || !isLocked()) {
             return false;
+        }
+        if (market.noteIf(!fits(order), RareCase.LOCKED_ORDER_DOES_NOT_FIT)) {
+            return true;
         }
         BigInteger share = cash().subtract(unsettledLosses())
                 .max(ZERO)
@@ -184,6 +193,9 @@ record ReferenceMargins(ReferenceMarket market, int accountId, int assetId, List
 
     /** The most that doubtful prices let it withdraw or transfer. */
     BigInteger withdrawable() {
+        if (market.isFirm()) {
+            return available().subtract(new ReferenceLocks(this).all()).max(ZERO);
+        }
         return isLocked()
                 ? ZERO
                 : available().subtract(overDerivatives(this::lossAtQuote)).max(ZERO);

@@ -44,6 +44,7 @@ final class ReferenceMarket {
     final ReferenceCapacities capacities = new ReferenceCapacities(this);
     final ReferenceBudget budget = new ReferenceBudget(this);
     final ReferenceMakers makers = new ReferenceMakers(this);
+    final ReferenceWaits waits = new ReferenceWaits(this);
     final ReferenceCustomers customers;
 
     /** The {@code AssetDefined} of each asset. */
@@ -73,24 +74,21 @@ final class ReferenceMarket {
         lastTradeId = lastOrderId;
     }
 
-    /** A market to try an aggressor in: copies of all orders of its instrument. */
-    ReferenceMarket copyFor(ReferenceOrder aggressor) {
+    /** A market to try an aggressor or an uncross in: copies of all orders of one instrument. */
+    ReferenceMarket copyFor(ReferenceInstrument book) {
         ReferenceMarket copy = new ReferenceMarket(terms);
         copy.rulesVersion = rulesVersion;
         copy.nowNs = nowNs;
-        copy.instruments.put(instrumentOf(aggressor).id, new ReferenceInstrument(instrumentOf(aggressor).listing));
-        // Money decides nothing while one aggressor trades, so the copy has none. Positions decide about reduce-only
-        // orders.
-        if (instrumentOf(aggressor).isDerivative()) {
-            copy.instrumentOf(aggressor).contract = new ReferenceContract(instrumentOf(aggressor).contract);
+        copy.instruments.put(book.id, new ReferenceInstrument(book.listing));
+        // Money decides nothing during the trades, so the copy has none. Positions decide about reduce-only orders.
+        if (book.isDerivative()) {
+            copy.instruments.get(book.id).contract = new ReferenceContract(book.contract);
         }
         copy.selfTradeDefaults.putAll(selfTradeDefaults);
         copy.massCancels.blocked.putAll(massCancels.blocked);
 
-        instrumentOf(aggressor).live.forEach(order -> copy.add(order.copy()));
-        instrumentOf(aggressor)
-                .placed()
-                .forEach(order -> copy.instrumentOf(order).rest(copy.live.get(order.id)));
+        book.live.forEach(order -> copy.add(order.copy()));
+        book.placed().forEach(order -> copy.instrumentOf(order).rest(copy.live.get(order.id)));
         return copy;
     }
 
@@ -131,6 +129,11 @@ final class ReferenceMarket {
     /** Whether version 5 does. */
     boolean isFair() {
         return rulesVersion >= 5;
+    }
+
+    /** Whether version 6 does. */
+    boolean isFirm() {
+        return rulesVersion >= 6;
     }
 
     boolean isOverdue(ReferenceOrder order) {

@@ -56,8 +56,13 @@ record ReferenceMarks(ReferenceMarket market) {
         return market.nowNs - contract.lastCycleNs - contract.terms.number("markIntervalMs") * MILLISECOND_NS;
     }
 
+    private boolean hasLiveMark(ReferenceContract contract) {
+        return market.isFirm() && contract.nextFundingNs != null;
+    }
+
     private long computedMark(ReferenceInstrument instrument) {
-        long mark = instrument.contract.mark;
+        ReferenceContract contract = instrument.contract;
+        long mark = hasLiveMark(contract) ? contract.safeguards.anchor : contract.mark;
         long[] prices = {
             instrument.buys.isEmpty() ? mark : instrument.buys.firstKey(),
             instrument.sells.isEmpty() ? mark : instrument.sells.firstKey(),
@@ -116,7 +121,12 @@ record ReferenceMarks(ReferenceMarket market) {
         long price = price(instrument, command);
         long compared = safeguards.anchorOf(kind, price);
         long allowed = safeguards.limitedToGuard(compared, safeguards.anchor);
-        boolean jumps = allowed != compared && (kind != OutsidePrice.FINAL || market.isFair());
+        boolean isNearMark = market.isFirm()
+                && kind == OutsidePrice.FINAL
+                && safeguards.limitedToGuard(price, instrument.contract.mark) == price;
+        boolean jumps = allowed != compared
+                && (kind != OutsidePrice.FINAL || market.isFair())
+                && !market.noteIf(isNearMark, RareCase.FINAL_PRICE_NEAR_MARK);
         if (jumps) {
             safeguards.heldPrice = price;
             safeguards.heldKind = kind;
@@ -136,12 +146,15 @@ record ReferenceMarks(ReferenceMarket market) {
             new ReferenceCycle(market, instrument, MarkKind.FINAL).expire(price);
             return;
         }
+        long distance = instrument.protection.distance(market, kind == OutsidePrice.INDEX);
+        boolean wasMarkGiven = contract.isMarkGiven;
+        contract.isMarkGiven = market.isFirm() && kind == OutsidePrice.MARK;
         if (market.keepsCover()) {
             contract.safeguards.anchor(contract.safeguards.anchorOf(kind, price), market.nowNs);
             market.noteIf(contract.safeguards.anchor != price, RareCase.ANCHOR_WITH_BASIS);
         }
         if (kind == OutsidePrice.MARK) {
-            instrument.protection.followAnchor(market);
+            instrument.protection.followAnchor(market, distance);
             new ReferenceCycle(market, instrument, MarkKind.GIVEN).run(price);
             return;
         }
@@ -153,8 +166,16 @@ record ReferenceMarks(ReferenceMarket market) {
             market.funding.schedule(contract);
         }
         market.tell(Fields.of("IndexSet").with("instrumentId", instrument.id).with("price", price));
-        instrument.protection.followAnchor(market);
+        instrument.protection.followAnchor(market, distance);
         long mark = contract.safeguards.limitedToBand(contract.mark);
+        if (hasLiveMark(contract)
+                && !contract.terms.has("markIntervalMs")
+                && instrument.phase == TradingPhase.CONTINUOUS
+                && !market.isBehind(instrument)
+                && !market.noteIf(wasMarkGiven, RareCase.GIVEN_MARK_OUTLASTS_INDEX)) {
+            market.noteIf(computedMark(instrument) != mark, RareCase.INDEX_COMPUTES_MARK);
+            mark = computedMark(instrument);
+        }
         if (mark != contract.mark) {
             new ReferenceCycle(market, instrument, MarkKind.INDEX).run(mark);
         }

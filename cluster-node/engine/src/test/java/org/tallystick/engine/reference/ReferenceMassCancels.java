@@ -36,6 +36,15 @@ final class ReferenceMassCancels {
         /** The orders that were live when it began, and have not had their turn. */
         final List<ReferenceOrder> waiting = new ArrayList<>();
 
+        /** The orders that it has visited without ending them. */
+        final List<ReferenceOrder> passed = new ArrayList<>();
+
+        /** Whether this step has skipped an order that an uncross needs. */
+        boolean hasSkipped;
+
+        /** A freeze does not wait for an uncross. */
+        boolean isFreeze;
+
         long cancelled;
         long tooLate;
 
@@ -141,6 +150,7 @@ final class ReferenceMassCancels {
         for (Job job : List.copyOf(jobs)) {
             if (market.noteIf(job.kills(owner), RareCase.FREEZE_BEYOND_A_STEP)) {
                 jobs.remove(job);
+                job.isFreeze = true;
                 run(job, Long.MAX_VALUE);
             }
         }
@@ -225,6 +235,12 @@ final class ReferenceMassCancels {
                 found.add(order);
             }
         }
+        for (ReferenceOrder order : List.copyOf(found)) {
+            if (market.waits.defersCancel(order, job.reason, RareCase.LISTED_CANCEL_WAITS)) {
+                found.remove(order);
+                job.tooLate++;
+            }
+        }
         job.cancelled = found.size();
         for (ReferenceOrder order : found) {
             if (order.open > 0) {
@@ -253,7 +269,7 @@ final class ReferenceMassCancels {
             budget = (budget + 1) / 2;
         }
         long visits = 0;
-        while (visits < budget && !jobs.isEmpty()) {
+        for (int left = jobs.size(); visits < budget && left > 0; left--) {
             visits += run(jobs.remove(), budget - visits);
         }
         return visits;
@@ -265,11 +281,18 @@ final class ReferenceMassCancels {
             market.note(RareCase.MASS_CANCEL_TOO_LATE);
             job.tooLate += late;
         }
+        job.hasSkipped = false;
         long visits = 0;
         while (visits < budget && !job.waiting.isEmpty()) {
             visits++;
             ReferenceOrder order = job.waiting.remove(0);
-            if (job.meets(order)) {
+            if (!job.meets(order)) {
+                job.passed.add(order);
+            } else if (!job.isFreeze && market.waits.isNeeded(order)) {
+                market.note(job.reason == CancelReason.KILLED ? RareCase.KILL_SKIPS_ORDER : RareCase.FILTER_SKIPS_ORDER);
+                job.passed.add(order);
+                job.hasSkipped = true;
+            } else {
                 market.cancel(order, job.reason);
                 long linked = dropEnded(job);
                 if (linked > 0) {
@@ -277,6 +300,10 @@ final class ReferenceMassCancels {
                 }
                 job.cancelled += 1 + linked;
             }
+        }
+        if (job.hasSkipped) {
+            job.waiting.addAll(0, job.passed);
+            job.passed.clear();
         }
         if (job.waiting.isEmpty()) {
             end(job);

@@ -36,6 +36,8 @@ final class ReferenceOrder {
     /** Of a trailing leg: whether only the last trade counts, because trailing stops have not moved since it woke. */
     boolean isJustWoken;
 
+    
+
     /** What it is valued at while it has neither a price nor a stop price. */
     private long lastPrice;
 
@@ -162,6 +164,11 @@ final class ReferenceOrder {
     /** Whether it would trade at a price that somebody else's order has. */
     boolean accepts(long otherPrice) {
         return price == null || (isBuy() ? otherPrice <= price : otherPrice >= price);
+    }
+
+    /** Whether this order and one of the other side would trade with each other at some price. */
+    boolean crosses(ReferenceOrder other) {
+        return standing == Standing.IN_AUCTION || other.standing == Standing.IN_AUCTION || accepts(other.price);
     }
 
     Event.OrderState state() {

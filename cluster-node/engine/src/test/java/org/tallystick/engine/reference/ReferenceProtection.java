@@ -1,6 +1,7 @@
 package org.tallystick.engine.reference;
 
 import java.math.BigInteger;
+import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Standing;
 
@@ -13,6 +14,11 @@ final class ReferenceProtection {
     record Range(long lower, long upper) {
         boolean has(long price) {
             return price >= lower && price <= upper;
+        }
+
+        /** Whether a price is beyond the edge at which it is too good for a buy, or for a sell. */
+        boolean favours(boolean buy, long price) {
+            return buy ? price < lower : price > upper;
         }
     }
 
@@ -32,6 +38,7 @@ final class ReferenceProtection {
         settings = command.renamed(NOTHING.message()).with("instrumentId", null);
         if (settings.equals(NOTHING)) {
             moveBoth(null);
+            isAnchored = false;
         } else if (reference == null) {
             moveBoth(instrument.lastPriceOnTick());
         }
@@ -79,20 +86,45 @@ final class ReferenceProtection {
     /** After new settings, and in the upgrade. */
     void anchor(ReferenceMarket market) {
         if (isOn() && mustBeAnchored(market)) {
-            setReferences(market, instrument.contract.safeguards.anchor);
+            setReferences(market, market.isFirm() && isAnchored ? reference : instrument.contract.safeguards.anchor);
         }
     }
 
+    /** How far an operator's reference price is from the anchor, before a new index price or given mark applies. */
+    long distance(ReferenceMarket market, boolean isIndex) {
+        ReferenceContract contract = instrument.contract;
+        Long anchor = contract.safeguards.anchor;
+        if (!market.isFirm() || reference == null || anchor == null || anchor.equals(staticReference)) {
+            return 0;
+        }
+        if (contract.index == null) {
+            boolean isGiven = isIndex && staticReference.equals(instrument.givenPrice);
+            return market.noteIf(isGiven, RareCase.DISTANCE_FROM_FIRST_INDEX) ? staticReference - anchor : 0;
+        }
+        long from = contract.isMarkGiven ? anchor : contract.safeguards.anchorOf(OutsidePrice.INDEX, contract.index);
+        market.noteIf(from != anchor, RareCase.BASIS_COUNTS_AGAINST_DISTANCE);
+        return staticReference - from;
+    }
+
+    private long atDistance(ReferenceMarket market, long anchor, long distance) {
+        if (distance == 0
+                || market.noteIf(Math.abs(anchor - staticReference) <= Math.abs(distance) / 4, RareCase.DISTANCE_ENDS)) {
+            return anchor;
+        }
+        market.note(RareCase.DISTANCE_KEPT);
+        long highest = instrument.furthestStopPrice(true);
+        return Math.max(instrument.tick, anchor + Math.min(distance, highest - anchor));
+    }
+
     /** The derivative has a new anchor. */
-    void followAnchor(ReferenceMarket market) {
-        Long anchor = instrument.contract.safeguards.anchor;
-        if (market.isFair()
-                && isOn()
-                && !(anchor.equals(reference)
-                        && anchor.equals(staticReference)
-                        && isAnchored == mustBeAnchored(market))) {
+    void followAnchor(ReferenceMarket market, long distance) {
+        if (!market.isFair() || !isOn()) {
+            return;
+        }
+        Long price = atDistance(market, instrument.contract.safeguards.anchor, distance);
+        if (!(price.equals(reference) && price.equals(staticReference) && isAnchored == mustBeAnchored(market))) {
             market.note(RareCase.BANDS_FOLLOW_ANCHOR);
-            setReferences(market, anchor);
+            setReferences(market, price);
         }
     }
 
@@ -116,9 +148,12 @@ final class ReferenceProtection {
         return settings.has("dynamicBand") || settings.has("staticBand");
     }
 
-    /** Whether an aggressor that meets this best price trades. */
-    boolean letsThrough(long price) {
-        return !hasBand() || bands(price, 1).has(price);
+    /** Whether a stop that meets this best price need not wait at a band. */
+    boolean letsThrough(ReferenceMarket market, boolean buy, long price) {
+        return !hasBand()
+                || bands(price, 1).has(price)
+                || market.noteIf(
+                        market.isFirm() && bands(price, 1).favours(buy, price), RareCase.STOP_MEETS_ORDER_BEYOND_BAND);
     }
 
     private void moveBoth(Long price) {

@@ -40,6 +40,14 @@ record ReferenceQuotes(ReferenceMarket market, ReferenceEntry entry) {
         blameIf(!market.isFair() && Set.copyOf(ids).size() < ids.size(), RejectReason.DUPLICATE_ID, "instrumentId");
         long clOrdId = message.number("quoteId");
         blameIf(clOrdId > Long.MAX_VALUE - (2L * quotes.size() - 1), RejectReason.BAD_VALUE, "quoteId");
+        for (Fields quote : quotes) {
+            boolean isRepeated = ids.indexOf(quote.id("instrumentId")) < ids.lastIndexOf(quote.id("instrumentId"));
+            List<Request.New> sides =
+                    List.of(side(sender, message, quote, Side.BUY, 0), side(sender, message, quote, Side.SELL, 0));
+            refuseIf(
+                    market.noteIf(changesNeededSide(sides, isRepeated), RareCase.QUOTE_CHANGES_NEEDED_ORDER),
+                    RejectReason.WORK_PENDING);
+        }
         Answer answer = new Answer();
         for (Fields quote : quotes) {
             Integer id = quote.id("instrumentId");
@@ -80,9 +88,22 @@ record ReferenceQuotes(ReferenceMarket market, ReferenceEntry entry) {
                 StatedTerms.NONE);
     }
 
-    private void quote(List<Request.New> sides, boolean isRepeated, Answer answer) {
-        boolean isCrossed = sides.stream().allMatch(side -> side.quantity() != 0 && side.price() != null)
+    private static boolean isCrossed(List<Request.New> sides) {
+        return sides.stream().allMatch(side -> side.quantity() != 0 && side.price() != null)
                 && sides.get(0).price() >= sides.get(1).price();
+    }
+
+    private boolean changesNeededSide(List<Request.New> sides, boolean isRepeated) {
+        return sides.stream().anyMatch(side -> {
+            ReferenceOrder old = standing(side);
+            return old != null
+                    && market.waits.isNeeded(old)
+                    && (isRepeated || isCrossed(sides) || !keeps(old, side) || side.quantity() < old.open);
+        });
+    }
+
+    private void quote(List<Request.New> sides, boolean isRepeated, Answer answer) {
+        boolean isCrossed = isCrossed(sides);
         for (Request.New side : sides) {
             ReferenceOrder old = standing(side);
             if (old != null && (isRepeated || isCrossed || !keeps(old, side))) {

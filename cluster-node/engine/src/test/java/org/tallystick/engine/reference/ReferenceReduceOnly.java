@@ -80,13 +80,17 @@ final class ReferenceReduceOnly {
                 : opposed(order);
     }
 
+    private boolean exceeds(ReferenceOrder order) {
+        return market.keepsCover()
+                && order.isReduceOnly()
+                && order.open > 0
+                && order.standing != Standing.HELD
+                && cap(order).compareTo(big(order.open)) < 0;
+    }
+
     /** Returns whether the order shrank or ended. */
     boolean follow(ReferenceOrder order, RareCase where) {
-        if (!market.keepsCover()
-                || !order.isReduceOnly()
-                || order.open == 0
-                || order.standing == Standing.HELD
-                || cap(order).compareTo(big(order.open)) >= 0) {
+        if (!exceeds(order) || market.waits.defersFollowing(order)) {
             return false;
         }
         market.note(where);

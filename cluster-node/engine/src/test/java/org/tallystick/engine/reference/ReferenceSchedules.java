@@ -234,7 +234,7 @@ final class ReferenceSchedules {
     }
 
     private void endAuction(ReferenceInstrument instrument, ReferenceStep end) {
-        Long price = ReferenceAuction.best(instrument).price();
+        Long price = new ReferenceSearch(market, instrument).auction.price();
         ReferenceProtection.Range wide = instrument.protection.bands(null, 2);
         if (instrument.phase == TradingPhase.VOLATILITY_AUCTION
                 && end.reason() == PhaseReason.AUCTION_END

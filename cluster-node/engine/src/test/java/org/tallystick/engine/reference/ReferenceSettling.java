@@ -105,7 +105,7 @@ final class ReferenceSettling {
             followPegs(instrument);
         }
         instrument.electedOrdersLeft =
-                isTrading(instrument) && !instrument.executable().isEmpty();
+                isTrading(instrument) && !instrument.executable(market).isEmpty();
     }
 
     /** A price band may end continuous trading in the middle of settling. */
@@ -164,8 +164,8 @@ final class ReferenceSettling {
                 && budget.mayTradeAny()
                 && isTrading(instrument)
                 && (byTimer || !instrument.electedOrdersLeft)
-                && !instrument.executable().isEmpty()) {
-            ReferenceOrder order = instrument.executable().get(0);
+                && !instrument.executable(market).isEmpty()) {
+            ReferenceOrder order = instrument.executable(market).get(0);
             if (market.noteIf(!budget.mayTrade(order), RareCase.STOP_SKIPPED)) {
                 instrument.takeOut(order);
                 skipped.add(order);

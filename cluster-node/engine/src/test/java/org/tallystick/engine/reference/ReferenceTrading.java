@@ -29,6 +29,12 @@ final class ReferenceTrading {
     /** Whether it has used up its units. Only the liquidation account then continues. */
     private boolean isSpent;
 
+    /** How many slices have been refreshed in this market. */
+    long refreshes;
+
+    /** The number of {@link #refreshes} from which the present aggressor takes icebergs whole. */
+    private long wholeFrom;
+
     ReferenceTrading(ReferenceMarket market) {
         this.market = market;
     }
@@ -61,7 +67,10 @@ final class ReferenceTrading {
             defer(order);
             return met;
         }
-        if (stoppedAt != null && instrument.protection.settings.has("auctionSeconds") && !isFairLiquidation(order)) {
+        if (stoppedAt != null
+                && instrument.protection.settings.has("auctionSeconds")
+                && !isFairLiquidation(order)
+                && !market.noteIf(isRepricedPeg(order), RareCase.REPRICED_PEG_STOPS_AT_BAND)) {
             reason = beginAuction(instrument, order);
         } else if ((stoppedAt != null || reason == CancelReason.MARKET_REMAINDER)
                 && instrument.protection.hasBand()
@@ -76,6 +85,10 @@ final class ReferenceTrading {
             instrument.rest(order);
         }
         return met;
+    }
+
+    private boolean isRepricedPeg(ReferenceOrder order) {
+        return market.isFirm() && order.is(OrdType.PEGGED) && market.budget.inTurn != null;
     }
 
     private boolean isFairLiquidation(ReferenceOrder order) {
@@ -159,7 +172,12 @@ final class ReferenceTrading {
         CancelReason reason = null;
         searched = 0;
         freeEvents = 0;
-        if (order.request.timeInForce() == TimeInForce.FOK) {
+        long before = market.budget.events();
+        ReferenceProtection.Range bands = bandsFor(order);
+        wholeFrom = refreshes + market.budget.slicesOf(order);
+        if (!cancelBeyondBands(order, bands)) {
+            reason = CancelReason.FILL_LIMIT;
+        } else if (order.request.timeInForce() == TimeInForce.FOK) {
             reason = tryOut(order, order.open, CancelReason.FOK_NOT_FILLABLE);
         } else if (order.terms.has(StatedTerm.MIN_QTY)) {
             reason = tryOut(
@@ -168,12 +186,10 @@ final class ReferenceTrading {
                     CancelReason.MIN_QTY_NOT_FILLABLE);
         }
         if (reason != null) {
-            market.budget.matched(order, 0, 0, searched);
+            market.budget.matched(order, met, market.budget.unitsSince(before, met), searched);
             return reason;
         }
-        long before = market.budget.events();
-        reason = match(
-                order, bandsFor(order), market.budget.fillLimit(order), market.budget.unitLimit(order), Long.MAX_VALUE);
+        reason = match(order, bands, before, market.budget.fillLimit(order), market.budget.unitLimit(order), Long.MAX_VALUE);
         market.budget.matched(order, met, market.budget.unitsSince(before + freeEvents, met), 0);
         if (reason != null) {
             return reason;
@@ -182,6 +198,31 @@ final class ReferenceTrading {
             return CancelReason.MARKET_REMAINDER;
         }
         return order.request.isIocOrFok() ? CancelReason.IOC_REMAINDER : null;
+    }
+
+    /** Cancels the orders that are beyond a band in an aggressor's favour. Returns false if its budget ends first. */
+    private boolean cancelBeyondBands(ReferenceOrder aggressor, ReferenceProtection.Range bands) {
+        ReferenceInstrument instrument = market.instrumentOf(aggressor);
+        if (!market.isFirm() || bands == null || instrument.protection.settings.has("auctionSeconds")) {
+            return true;
+        }
+        long before = market.budget.events();
+        for (ReferenceOrder resting : instrument.wouldMeet(aggressor)) {
+            if (aggressor.open > 0 && resting.open > 0 && bands.favours(aggressor.isBuy(), resting.price)) {
+                if (met == market.budget.fillLimit(aggressor)
+                        || market.budget.unitsSince(before, met) >= market.budget.unitLimit(aggressor)) {
+                    return false;
+                }
+                met++;
+                if (!market.links.keepApart(resting, aggressor)
+                        && !market.expireIfOverdue(resting, RareCase.OVERDUE_ORDER_MET)) {
+                    market.note(RareCase.CANCELLED_BEYOND_BAND);
+                    market.noteIf(market.links.releaseStop(resting, partner -> true), RareCase.STOP_OUTLIVES_BAND);
+                    market.cancel(resting, CancelReason.PRICE_BAND);
+                }
+            }
+        }
+        return true;
     }
 
     /** What would really trade is what does trade in a copy of the market. Answers why that is too little, or null. */
@@ -200,7 +241,7 @@ final class ReferenceTrading {
         List<ReferenceOrder> reached = market.instrumentOf(order).wouldMeet(order).stream()
                 .takeWhile(other -> bands == null || bands.has(other.price))
                 .toList();
-        long mostFills = market.budget.fillLimit(order);
+        long mostFills = market.budget.fillLimit(order) - met;
         List<Long> prices =
                 reached.stream().map(other -> other.price).distinct().toList();
         List<Long> summed =
@@ -211,19 +252,24 @@ final class ReferenceTrading {
             searched = Math.max(searched, summed.size());
             return summed.size() < prices.size() ? CancelReason.FILL_LIMIT : tooLittle;
         }
-        ReferenceMarket trial = market.copyFor(order);
+        ReferenceMarket trial = market.copyFor(market.instrumentOf(order));
+        trial.trading.wholeFrom = wholeFrom - refreshes;
         ReferenceOrder copy = trial.live.get(order.id);
         boolean withinBound =
-                trial.trading.match(copy, bands, mostFills, Long.MAX_VALUE, least) != CancelReason.FILL_LIMIT;
+                trial.trading.match(copy, bands, 0, mostFills, Long.MAX_VALUE, least) != CancelReason.FILL_LIMIT;
         searched = Math.max(searched, trial.trading.met);
         market.noteIf(trial.rareCases.contains(RareCase.FOLLOWS_BEFORE_FILL), RareCase.FOLLOWS_IN_TRIAL);
         return copy.filled >= least ? null : withinBound ? tooLittle : CancelReason.FILL_LIMIT;
     }
 
-    /** Answers what has stopped it, the bands or the bound of fills, or null. */
+    /** Answers what has stopped it, the bands or the bound of fills, or null. Its work began after so many events. */
     private CancelReason match(
-            ReferenceOrder aggressor, ReferenceProtection.Range bands, long mostFills, long mostUnits, long enough) {
-        long before = market.budget.events();
+            ReferenceOrder aggressor,
+            ReferenceProtection.Range bands,
+            long before,
+            long mostFills,
+            long mostUnits,
+            long enough) {
         while (aggressor.open > 0 && (enough == Long.MAX_VALUE || aggressor.filled < enough)) {
             ReferenceOrder resting = market.instrumentOf(aggressor).bestAgainst(aggressor.isBuy());
             if (resting == null || !aggressor.accepts(resting.price)) {
@@ -265,7 +311,11 @@ final class ReferenceTrading {
                 }
             }
             default -> {
-                long quantity = Math.min(aggressor.open, isSpent ? resting.open : resting.displayed());
+                boolean isWhole = refreshes >= wholeFrom;
+                if (isWhole && resting.displayed() < Math.min(aggressor.open, resting.open)) {
+                    market.note(met > 1 ? RareCase.ICEBERG_WHOLE_AFTER_FILLS : RareCase.ICEBERG_WHOLE_AT_ONCE);
+                }
+                long quantity = Math.min(aggressor.open, isSpent || isWhole ? resting.open : resting.displayed());
                 if (aggressor.isBuy()) {
                     trade(aggressor, resting, resting.price, quantity, AggressorSide.BUY);
                 } else {
@@ -340,6 +390,7 @@ final class ReferenceTrading {
         market.links.traded(sell, quantity);
         for (ReferenceOrder order : List.of(buy, sell)) {
             if (order.open > 0 && order.displayed() == 0) {
+                refreshes++;
                 market.move(order, Standing.ACTIVE, RestateReason.REFRESHED);
             }
         }

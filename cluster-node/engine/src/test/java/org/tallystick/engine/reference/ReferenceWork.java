@@ -2,6 +2,7 @@ package org.tallystick.engine.reference;
 
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.List;
 
 /** Work that was begun by a command and goes on from the timer. */
 final class ReferenceWork {
@@ -14,6 +15,12 @@ final class ReferenceWork {
     /** The orders that there were when it began, in the order of the work, and have not been visited. */
     final ArrayDeque<ReferenceOrder> waiting;
 
+    /** All of these orders, for a job that begins again. */
+    List<ReferenceOrder> orders;
+
+    /** Whether this step has skipped an order that an uncross needs. */
+    boolean hasSkipped;
+
     long affected;
     boolean isStarted;
 
@@ -22,7 +29,14 @@ final class ReferenceWork {
         this.closed = closed;
         this.request = request;
         this.sessionId = sessionId;
+        this.orders = List.copyOf(orders);
         waiting = new ArrayDeque<>(orders);
+    }
+
+    void beginAgain() {
+        hasSkipped = false;
+        waiting.clear();
+        waiting.addAll(orders);
     }
 
     static ReferenceWork expiry(ReferenceInstrument closed, Collection<ReferenceOrder> orders) {

@@ -78,7 +78,8 @@ final class ReferenceWorks {
                 visit(work, order);
             }
         }
-        if (visited.size() < work.waiting.size()) {
+        if (work.hasSkipped || visited.size() < work.waiting.size()) {
+            work.beginAgain();
             works.add(work);
         } else {
             market.noteIf(!works.isEmpty(), RareCase.CANCELS_OVERTAKE);
@@ -104,6 +105,7 @@ final class ReferenceWorks {
                 long from = work.waiting.isEmpty() ? 0 : work.waiting.peek().id;
                 work.waiting.clear();
                 work.waiting.addAll(those(orders, order -> order.id >= from));
+                work.orders = orders;
                 return;
             }
         }
@@ -118,7 +120,7 @@ final class ReferenceWorks {
     /** Visits so many orders, those of the oldest work first. */
     private void step(long budget) {
         long left = budget;
-        while (left > 0 && !works.isEmpty()) {
+        for (int jobs = works.size(); left > 0 && jobs > 0; jobs--) {
             ReferenceWork work = works.peek();
             work.isStarted = true;
             work.waiting.removeIf(order -> order.open == 0);
@@ -127,10 +129,19 @@ final class ReferenceWorks {
                 left--;
                 work.waiting.removeIf(order -> order.open == 0);
             }
-            if (work.waiting.isEmpty()) {
+            if (work.hasSkipped) {
+                work.beginAgain();
+                works.add(works.remove());
+            } else if (work.waiting.isEmpty()) {
                 end(works.remove());
             }
         }
+    }
+
+    private boolean skips(ReferenceWork work, ReferenceOrder order, RareCase cause) {
+        boolean isNeeded = market.noteIf(market.waits.isNeeded(order), cause);
+        work.hasSkipped |= isNeeded;
+        return isNeeded;
     }
 
     private void visit(ReferenceWork work, ReferenceOrder order) {
@@ -142,14 +153,16 @@ final class ReferenceWorks {
             ReferenceOrder entry = market.links.entryOf(order);
             market.noteIf(order.request.has(Request.New.KEEP_ON_DISCONNECT), RareCase.KEPT_ON_DISCONNECT);
             if (!order.outlivesDisconnect()
-                    && !market.noteIf(entry != null && entry.outlivesDisconnect(), RareCase.KEPT_WITH_ENTRY)) {
+                    && !market.noteIf(entry != null && entry.outlivesDisconnect(), RareCase.KEPT_WITH_ENTRY)
+                    && !skips(work, order, RareCase.DISCONNECT_SKIPS_ORDER)) {
                 market.noteIf(
                         market.links.release(order, partner -> partner.request.has(Request.New.KEEP_ON_DISCONNECT)),
                         RareCase.KEPT_WITHOUT_PARTNER);
                 market.cancel(order, CancelReason.DISCONNECT);
             }
         } else if ((work.request.instrumentId() == null || work.request.instrumentId() == order.request.instrumentId())
-                && (work.request.side() == null || work.request.side() == order.request.side())) {
+                && (work.request.side() == null || work.request.side() == order.request.side())
+                && !skips(work, order, RareCase.MASS_CANCEL_SKIPS_ORDER)) {
             market.cancel(order, CancelReason.MASS_CANCEL);
             work.affected++;
         }
