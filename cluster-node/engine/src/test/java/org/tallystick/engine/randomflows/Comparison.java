@@ -70,7 +70,7 @@ public final class Comparison {
                 if (!expected.equals(actual)) {
                     return new Difference(Check.EVENTS, at, difference(request, expected, actual));
                 }
-                audit.note(actual, reference.rulesVersion());
+                audit.note(actual, reference.rulesVersion(), reference::isUncrossing);
                 boolean last = at == flow.requests().size() - 1;
                 tested.checkInvariants();
                 if (at % VIEW_INTERVAL == 0 || last) {

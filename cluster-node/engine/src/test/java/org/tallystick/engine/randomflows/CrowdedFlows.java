@@ -2,7 +2,6 @@ package org.tallystick.engine.randomflows;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
@@ -34,7 +33,7 @@ final class CrowdedFlows {
         dice = new Dice(seed);
     }
 
-    /** It begins under version 4, and is upgraded in its first third. */
+    /** It begins under version 4, and is upgraded to version 5 in its first third. Two in three then go on to version 6, mostly in an uncross. */
     static Flow make(long seed, int count) {
         CrowdedFlows maker = new CrowdedFlows(seed);
         List<MarketTerms.Listing> listings = new ArrayList<>();
@@ -43,7 +42,14 @@ final class CrowdedFlows {
             maker.requests.add(new Request.ChangePhase(id, TradingPhase.CONTINUOUS));
         }
         maker.fillUpTo(maker.dice.between(0, count / 3));
-        maker.requests.add(new Request.Upgrade(MessageLimits.MAX_RULES_VERSION));
+        maker.requests.add(new Request.Upgrade(5));
+        if (maker.dice.percent(67)) {
+            maker.fillUpTo(maker.dice.between(0, count / 2));
+            maker.requests.add(new Request.ChangePhase(1, TradingPhase.OPENING_AUCTION));
+            maker.fillUpTo(maker.requests.size() + 30);
+            maker.requests.add(new Request.Uncross(1, null));
+            maker.requests.add(new Request.Upgrade(6));
+        }
         maker.fillUpTo(count);
         MarketTerms terms = new MarketTerms(
                 listings, ACCOUNTS, 0, 4, false, 120, 120, maker.dice.between(2, 12), maker.dice.between(1, 5));

@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.RestateReason;
@@ -44,14 +45,13 @@ final class EventAudit {
         lastTradeId = lastOrderId;
     }
 
-    /** Takes the events of one request. */
-    void note(List<Event> events, int rulesVersion) {
-
+    /** Takes the events of one request, and which instruments it leaves in the middle of an uncross. */
+    void note(List<Event> events, int rulesVersion, IntPredicate isUncrossing) {
         this.rulesVersion = rulesVersion;
         events.forEach(this::note);
         money.note(events);
         if (rulesVersion >= 4) {
-            money.checkSolvency(rulesVersion);
+            money.checkSolvency(rulesVersion, isUncrossing);
         }
         require(live.size() <= terms.maxOpenOrders(), "bound of live orders");
     }

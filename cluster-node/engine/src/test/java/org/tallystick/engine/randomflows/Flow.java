@@ -27,11 +27,12 @@ public record Flow(MarketTerms terms, boolean wholeEngine, List<Request> request
         return terms.rulesVersion() == 1 ? this : with(terms.withRules(MessageLimits.MAX_RULES_VERSION));
     }
 
-    /** The same with the newest rules in place of version 3, also in its upgrades. */
-    Flow skippingVersion3() {
+    /** The same with the newest rules in place of one version, also in its upgrades. */
+    public Flow skipping(int version) {
         List<Request> others = new ArrayList<>(requests);
-        Collections.replaceAll(others, new Request.Upgrade(3), new Request.Upgrade(MessageLimits.MAX_RULES_VERSION));
-        return (terms.rulesVersion() == 3 ? underNewestRules() : this).with(others);
+        Collections.replaceAll(
+                others, new Request.Upgrade(version), new Request.Upgrade(MessageLimits.MAX_RULES_VERSION));
+        return (terms.rulesVersion() == version ? underNewestRules() : this).with(others);
     }
 
     /** As a reader would write it down. */

@@ -60,6 +60,11 @@ public final class FlowMaker {
     /** The same for version 5. */
     private final FairnessMaker fairness;
 
+    /** The same for version 6. */
+    private final UncrossMaker uncrosses;
+
+    private final GuardMaker guards;
+
     /** Null unless the flow is one for market makers. */
     private final MakerSituations marketMakers;
 
@@ -78,10 +83,13 @@ public final class FlowMaker {
     }
 
     private FlowMaker(long seed, boolean wholeEngine, Content content) {
-        this(seed, wholeEngine, content, false, false);
+        this(seed, wholeEngine, content, 4, false);
     }
 
-    private FlowMaker(long seed, boolean wholeEngine, Content content, boolean isFair, boolean hasMakers) {
+    /** The last version of the rules is the one to which a flow with cover comes. */
+    private FlowMaker(long seed, boolean wholeEngine, Content content, int lastVersion, boolean hasMakers) {
+        boolean isFair = lastVersion >= 5;
+        boolean isFirm = lastVersion >= 6;
         boolean controlled = content != Content.ORDERS;
         boolean hasCover = content.compareTo(Content.COVER) >= 0;
         changesVenue = content == Content.CHANGES;
@@ -93,10 +101,10 @@ public final class FlowMaker {
         auctions = dice.percent(hasMoney ? 10 : 22);
         timerWeight = dice.percent(50) ? 30 : 100;
         contracts = hasMoney ? new ContractMaker(dice, orders, hasCover && dice.percent(6)) : null;
-        int coverVersion = isFair && dice.percent(55) ? 5 : 4;
+        int coverVersion = isFirm ? 4 + dice.weighted(15, 30, 55) : isFair && dice.percent(55) ? 5 : 4;
         MarketTerms drawn =
                 hasMoney ? cleared(terms(), hasCover, coverVersion) : controlled ? controlled(terms()) : terms();
-        terms = hasMakers ? forMakers(drawn) : drawn;
+        terms = isFirm ? withShortParts(drawn, coverVersion) : hasMakers ? forMakers(drawn) : drawn;
         initial = terms.with(terms.listings().stream()
                 .filter(each -> !hasMoney || !contracts.contracts.containsKey(each.id()))
                 .toList());
@@ -105,6 +113,8 @@ public final class FlowMaker {
         controls = controlled ? new ControlMaker(dice, orders, terms, shadow) : null;
         solvency = hasCover ? new SolvencyMaker(dice, orders, terms, contracts, shadow, money, coverVersion) : null;
         fairness = isFair ? new FairnessMaker(dice, orders, terms, contracts, shadow, money) : null;
+        uncrosses = isFirm ? new UncrossMaker(dice, orders, terms, contracts, shadow, money) : null;
+        guards = isFirm ? new GuardMaker(dice, orders, terms, contracts, shadow, money) : null;
         marketMakers = hasMakers ? new MakerSituations(dice, orders, terms, contracts, shadow, money) : null;
     }
 
@@ -139,15 +149,35 @@ public final class FlowMaker {
     public static Flow makeFair(long seed, int requests, boolean changesVenue) {
         return withClosingLists(
                 new FlowMaker(
-                        ~Long.reverseBytes(seed), true, changesVenue ? Content.CHANGES : Content.COVER, true, false),
+                        ~Long.reverseBytes(seed), true, changesVenue ? Content.CHANGES : Content.COVER, 5, false),
                 requests);
+    }
+
+    /** The same with what version 6 has added. It begins under that version, or upgrades from version 3, 4 or 5. */
+    public static Flow makeFirm(long seed, int requests, boolean changesVenue) {
+        Content content = changesVenue ? Content.CHANGES : Content.COVER;
+        return withClosingLists(new FlowMaker(Long.rotateLeft(seed, 32), true, content, 6, false), requests);
+    }
+
+    /** Few fills make uncrosses in parts, and a step of at least 32 gives aggressors slices. */
+    private MarketTerms withShortParts(MarketTerms drawn, int version) {
+        return new MarketTerms(
+                drawn.listings(),
+                drawn.accounts(),
+                drawn.shard(),
+                dice.percent(85) ? version : 3,
+                dice.percent(15),
+                drawn.maxOpenOrders(),
+                drawn.maxAuctionOrders(),
+                dice.percent(60) ? dice.between(1, 4) : dice.between(5, 40),
+                dice.percent(50) ? dice.between(1, 6) : dice.between(30, 160));
     }
 
     /** A flow with market maker protection and replaced prices. Half have money, and half of these change the venue. */
     public static Flow makeForMakers(long seed, int requests) {
         Dice dice = new Dice(seed);
         Content content = dice.oneOf(List.of(Content.CONTROLS, Content.CONTROLS, Content.COVER, Content.CHANGES));
-        return withClosingLists(new FlowMaker(dice.next(), true, content, content != Content.CONTROLS, true), requests);
+        return withClosingLists(new FlowMaker(dice.next(), true, content, content == Content.CONTROLS ? 4 : 5, true), requests);
     }
 
     /** The step also limits protected orders, so it is mostly longer than in other flows. */
@@ -245,6 +275,14 @@ public final class FlowMaker {
             changes.run();
             if (marketMakers != null && dice.percent(money == null ? 25 : 45)) {
                 marketMakers.act(100 * requests.size() / count, request -> add(requests, request));
+                continue;
+            }
+            if (uncrosses != null && dice.percent(4)) {
+                uncrosses.act(100 * requests.size() / count, request -> add(requests, request));
+                continue;
+            }
+            if (guards != null && dice.percent(10)) {
+                guards.act(100 * requests.size() / count, request -> add(requests, request));
                 continue;
             }
             if (fairness != null && dice.percent(changesVenue ? 4 : 10)) {

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.TreeSet;
 import org.tallystick.codecs.types.DebtCause;
 import org.tallystick.codecs.types.OrdType;
@@ -314,7 +315,7 @@ final class MoneyAudit {
     }
 
     /** What version 4 of the rules promises after every request. */
-    void checkSolvency(int rulesVersion) {
+    void checkSolvency(int rulesVersion, IntPredicate isUncrossing) {
         Map<Place, BigInteger> needs = new HashMap<>();
         for (int id : marks.keySet()) {
             int asset = clearing.get(id).id("quoteAssetId");
@@ -334,7 +335,8 @@ final class MoneyAudit {
         for (Event.OrderState order : orders.values()) {
             Standing standing = order.terms().standing();
             boolean mayPrecede = rulesVersion >= 5 && beforeTheBook.contains(order.orderId());
-            if (standing != Standing.HELD && !mayPrecede) {
+            boolean mayWait = rulesVersion >= 6 && isUncrossing.test(order.instrumentId());
+            if (standing != Standing.HELD && !mayPrecede && !mayWait) {
                 checkReduces(order, open.get(order.orderId()));
             }
         }

@@ -128,7 +128,8 @@ class RandomFlowsTest {
 
     private void run(long seed) {
         if (ALL_FOR_MAKERS || seed % FOR_MAKERS == 0 && !ALL_WITH_MONEY) {
-            run(seed, FlowMaker.makeForMakers(seed, REQUESTS));
+            Flow forMakers = FlowMaker.makeForMakers(seed, REQUESTS);
+            run(seed, seed % 3 == 0 ? forMakers : forMakers.skipping(5));
         }
         if (ALL_FOR_MAKERS) {
             return;
@@ -168,13 +169,16 @@ class RandomFlowsTest {
         }
     }
 
-    /** A fifth stay under version 3, and a third of the others under version 4. */
+    /** A fifth stay under version 3. Of the others, two in seven stay under version 4, and two under version 5. */
     private static Flow withMoney(long seed) {
         boolean changesVenue = ALL_WITH_CHANGES || seed % 5 == 1;
         if (!changesVenue && seed % 5 == 0) {
             return FlowMaker.makeWithMoney(seed, REQUESTS);
         }
-        if (seed % 3 != 0) {
+        if (seed % 7 < 3) {
+            return FlowMaker.makeFirm(seed, REQUESTS, changesVenue);
+        }
+        if (seed % 7 < 5) {
             return FlowMaker.makeFair(seed, REQUESTS, changesVenue);
         }
         return changesVenue ? FlowMaker.makeWithChanges(seed, REQUESTS) : FlowMaker.makeWithCover(seed, REQUESTS);
@@ -183,7 +187,7 @@ class RandomFlowsTest {
     private static Flow withoutMoney(long seed) {
         if (seed % 2 == 1) {
             Flow controlled = FlowMaker.makeControlled(seed, REQUESTS);
-            return seed % 3 == 0 ? controlled : controlled.skippingVersion3();
+            return seed % 3 == 0 ? controlled : controlled.skipping(3);
         }
         Flow made = FlowMaker.make(seed / 2, REQUESTS, seed % WHOLE_ENGINE == 0);
         return seed % 3 == 0 ? made : made.underNewestRules();

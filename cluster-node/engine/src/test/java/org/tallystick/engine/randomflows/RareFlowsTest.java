@@ -3,11 +3,13 @@ package org.tallystick.engine.randomflows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.ClearingKind;
@@ -15,10 +17,12 @@ import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OrderIdKind;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.Permission;
 import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.StepAction;
 import org.tallystick.codecs.types.TimeInForce;
@@ -232,7 +236,7 @@ class RareFlowsTest {
         assertEquals(8, ((Event.Replaced) events.get(0)).order().terms().get(StatedTerm.STOP_PRICE));
     }
 
-    /** Each uncross counts on the large buy of the best pair, which the fill of the small one cancels. */
+    /** Under version 5, each uncross counts on the large buy of the best pair, which the fill of the small one cancels. */
     @Test
     void shouldUncrossAtTheBestAskFromTheNinthTimeOn() {
         List<Request> requests = new ArrayList<>(
@@ -242,7 +246,7 @@ class RareFlowsTest {
         }
         requests.add(command("AuctionEndRequest", Fields.of("").with("instrumentId", 1)));
 
-        List<Long> prices = assertAlikeUnderNewestRules(requests.toArray(Request[]::new)).stream()
+        List<Long> prices = assertAlike(underNewestRules(2, 100, 1).withRules(5), requests).stream()
                 .filter(Event.Uncrossed.class::isInstance)
                 .map(event -> ((Event.Uncrossed) event).price())
                 .toList();
@@ -363,6 +367,7 @@ class RareFlowsTest {
                 command("IndexRequest", perpetual.with("price", 1_000)),
                 new Request.ChangePhase(3, TradingPhase.CONTINUOUS),
                 new Request.Wait(500_000_000),
+                command("MarkRequest", perpetual.with("price", 1_000)),
                 command("IndexRequest", perpetual.with("price", 990)),
                 new Request.Wait(1_000_000_000),
                 command("ListRequest", Fields.of("").with("list", ListKind.CLEARING)));
@@ -370,6 +375,126 @@ class RareFlowsTest {
         Fields listed = ((Event.Reported) events.get(events.size() - 1)).fields();
         assertEquals(2_000_000_000, listed.number("nextFundingTime"));
         assertEquals(10_000_000, listed.number("nextFundingRate"));
+    }
+
+    @Test
+    void shouldTakeAnIcebergWholeAfter256Slices() {
+        List<Event> events = assertAlike(
+                underNewestRules(2, 1_000, 10_000),
+                List.of(
+                        OPEN,
+                        limit(1, Side.SELL, 7, 300).with(StatedTerms.NONE.with(StatedTerm.DISPLAY_QTY, 1)),
+                        limit(2, Side.BUY, 7, 300)));
+
+        assertEquals(257, events.stream().filter(Event.Trade.class::isInstance).count());
+    }
+
+    /** The orders that still cross each other must not use up the only fill of each part. */
+    @Test
+    void shouldApplyAWaitingCancelAfterAGivenPriceThatLeavesTheBookCrossed() {
+        List<Event> events = assertAlike(
+                underNewestRules(2, 1, 10),
+                List.of(
+                        new Request.ChangePhase(1, TradingPhase.OPENING_AUCTION),
+                        limit(1, Side.BUY, 9, 5),
+                        limit(2, Side.SELL, 5, 1),
+                        limit(2, Side.SELL, 5, 1),
+                        limit(2, Side.SELL, 8, 1),
+                        new Request.Uncross(1, 5L),
+                        command(
+                                "MassCancelRequest",
+                                Fields.of("")
+                                        .with("idKind", OrderIdKind.ORDER_ID)
+                                        .with("ids", List.of(Fields.of("ids").with("listedId", 1)))),
+                        new Request.Timer(),
+                        new Request.Timer()));
+
+        assertEquals(CancelReason.MASS_CANCEL, ((Event.Cancelled) events.get(0)).reason());
+    }
+
+    /** The protection triggers after both parts, the second time with no trade left that needs its order. */
+    @Test
+    void shouldCancelAProtectedOrderThatAnEarlierTriggerHadToLeave() {
+        Fields protection =
+                Fields.of("").with("accountId", 1).with("quantityLimit", 1).with("windowMs", 250);
+        List<Event> events = assertAlike(
+                underNewestRules(2, 1, 10),
+                List.of(
+                        new Request.ChangePhase(1, TradingPhase.OPENING_AUCTION),
+                        command("MmpRequest", protection),
+                        limit(1, Side.BUY, 5, 5).flagged(Request.New.MMP),
+                        limit(2, Side.SELL, 5, 1),
+                        limit(2, Side.SELL, 5, 1),
+                        new Request.Uncross(1, null),
+                        new Request.Timer()));
+
+        assertEquals(1, events.stream().filter(Event.Cancelled.class::isInstance).count());
+    }
+
+    /**
+     * Each market buy fills a sell whose partner is a higher bid than the next one's. So each search leaves out one market
+     * order, and the next finds a higher price.
+     */
+    @ParameterizedTest
+    @ValueSource(ints = {7, 8})
+    void shouldLeaveOutAllMarketOrdersInTheEighthSearch(int shorts) {
+        Fields future = Fields.of("").with("instrumentId", 3);
+        int maker = 9;
+        List<Request> requests = new ArrayList<>(List.of(
+                DOLLAR,
+                future(3),
+                command("MarkRequest", future.with("price", 1_000)),
+                new Request.ChangePhase(3, TradingPhase.CONTINUOUS),
+                deposit(maker, 1_000_000),
+                limit(3, maker, Side.BUY, 1_000, shorts)));
+        for (int account = 1; account <= shorts; account++) {
+            // The first account can pay every price.
+            requests.add(deposit(account, account == 1 ? 1_000 : 175 - 10 * account));
+            requests.add(limit(3, account, Side.SELL, 1_000, 1));
+        }
+        requests.add(new Request.ChangePhase(3, TradingPhase.OPENING_AUCTION));
+        for (int account = 1; account <= shorts; account++) {
+            requests.add(marketExit(account));
+        }
+        for (int pair = 0; pair <= shorts; pair++) {
+            requests.add(new Request.Linked(List.of(
+                    limit(3, maker, Side.SELL, 1_000, 1), limit(3, maker, Side.BUY, 2_800 - 100 * pair, 50))));
+        }
+        requests.add(limit(3, maker, Side.SELL, 1_000, 1));
+        requests.add(new Request.Uncross(3, null));
+
+        long funded = assertAlike(underNewestRules(maker, 100, 100), requests).stream()
+                .filter(event -> event instanceof Event.Restated restated && restated.reason() == RestateReason.ACTIVATED)
+                .count();
+
+        assertEquals(shorts == 8 ? 0 : 1, funded);
+    }
+
+    private Request marketExit(int account) {
+        return new Request.New(
+                VenueAccess.sessionOf(account),
+                account,
+                3,
+                ++lastName,
+                Side.BUY,
+                OrdType.MARKET,
+                TimeInForce.DAY,
+                null,
+                1,
+                Request.New.REDUCE_ONLY,
+                StatedTerms.NONE);
+    }
+
+    private static Request deposit(int account, long dollars) {
+        return new Request.Command(
+                VenueAccess.OPERATOR,
+                MoneyMaker.payment("DepositRequest", MarketTerms.MAX_INSTRUMENTS, account, BigInteger.valueOf(dollars)));
+    }
+
+    private static MarketTerms underNewestRules(int accounts, long maxFills, long maxWorkPerStep) {
+        List<MarketTerms.Listing> one = List.of(new MarketTerms.Listing(1, InstrumentKind.SPOT, 1, 1, 1, 1_000));
+        return new MarketTerms(
+                one, accounts, 0, MessageLimits.MAX_RULES_VERSION, false, 1_000, 1_000, maxFills, maxWorkPerStep);
     }
 
     /** Its tick is worth one dollar. */
@@ -402,7 +527,7 @@ class RareFlowsTest {
 
     private Request.New limit(int instrumentId, int account, Side side, long price, long quantity) {
         return new Request.New(
-                account,
+                VenueAccess.sessionOf(account),
                 account,
                 instrumentId,
                 ++lastName,
@@ -449,7 +574,12 @@ class RareFlowsTest {
         List<MarketTerms.Listing> two =
                 List.of(TERMS.listings().get(0), new MarketTerms.Listing(2, InstrumentKind.SPOT, 1, 1, 1, 100));
         MarketTerms terms = new MarketTerms(two, 2, 0, 2, false, 1_000, 100, 100, maxWorkPerStep);
-        Flow flow = new Flow(terms, true, List.of(requests)).underNewestRules();
+        return assertAlike(terms.withRules(MessageLimits.MAX_RULES_VERSION), List.of(requests));
+    }
+
+    /** Returns what the last request leads to. */
+    private static List<Event> assertAlike(MarketTerms terms, List<Request> requests) {
+        Flow flow = new Flow(terms, true, requests);
         assertNull(RandomFlowsTest.comparison(true).run(flow));
         ReferenceExchange reference = Comparison.reference(flow);
         List<Event> last = List.of();

@@ -42,7 +42,11 @@ final class BundledFlowsTest {
         for (long seed : Seeded.seeds(FLOWS)) {
             Flow flow = switch ((int) (seed % 3)) {
                 case 0 ->
-                    seed % 2 == 0 ? FlowMaker.makeWithCover(seed, REQUESTS) : FlowMaker.makeFair(seed, REQUESTS, false);
+                    seed % 2 == 1
+                            ? FlowMaker.makeFirm(seed, REQUESTS, false)
+                            : seed % 4 == 0
+                                    ? FlowMaker.makeWithCover(seed, REQUESTS)
+                                    : FlowMaker.makeFair(seed, REQUESTS, false);
                 case 1 ->
                     seed % 2 == 0
                             ? FlowMaker.makeForMakers(seed, REQUESTS)

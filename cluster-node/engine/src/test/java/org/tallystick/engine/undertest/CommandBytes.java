@@ -7,6 +7,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.AccountDefinitionEncoder;
@@ -83,7 +84,7 @@ final class CommandBytes {
     CommandBytes(MarketTerms terms) {
         this.terms = terms;
         rulesVersion = terms.rulesVersion();
-        schemaVersion = rulesVersion - 1;
+        schemaVersion = new Rules(rulesVersion).schemaVersion();
     }
 
     private static long token(int session) {
@@ -226,7 +227,7 @@ final class CommandBytes {
             RulesUpgradeEncoder message = new RulesUpgradeEncoder().wrapAndApplyHeader(buffer, 0, header);
             return message(OPERATOR, message.rulesVersion(rulesVersion).encodedLength());
         }
-        schemaVersion = Math.max(rulesVersion - 1, request.firstRules() >= 3 ? request.firstRules() - 1 : 0);
+        schemaVersion = new Rules(Math.max(rulesVersion, request.firstRules() >= 3 ? request.firstRules() : 1)).schemaVersion();
         if (request instanceof Request.StateMemory stated) {
             header.wrap(buffer, 0);
             return message(
