@@ -15,7 +15,7 @@ final class FairnessBugs {
                 .in("ledger/Funding.java", "fractions.divideUp(BILLION)", "fractions.divide(BILLION)");
 
         bug(bugs, "a deposit does not repay a debt").in("ledger/Ledger.java", "ofAccounts.credited(to);", "");
-        bug(bugs, "a plain spot order spends locked cash").in("ledger/Holds.java", "|| ledger.isLocked(balance)", "");
+        bug(bugs, "a plain spot order spends locked cash").in("ledger/Holds.java", "|| ledger.locked(balance) > 0", "");
         bug(bugs, "the guard ignores final prices")
                 .fromSeed(6)
                 .in(
@@ -28,7 +28,7 @@ final class FairnessBugs {
                 .fromSeed(12)
                 .in("market/PriceBands.java", "firstReleased(instrument, false)", "Orders.NONE");
         bug(bugs, "a market sell needs no funds in an uncross")
-                .in("market/Executions.java", "|| !canPay(instrument, sell, price, quantity)", "");
+                .in("market/Allocation.java", "|| !canPay(instrument, sell, price, quantity)", "");
         bug(bugs, "a new tick makes a stop's limit more aggressive")
                 .in("market/TickChange.java", "!orders.isBuy(order)", "orders.isBuy(order)");
     }

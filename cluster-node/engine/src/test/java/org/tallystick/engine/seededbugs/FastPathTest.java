@@ -37,6 +37,9 @@ public class FastPathTest {
         if (seed > 43) {
             return FlowMaker.makeForMakers(seed, 500);
         }
+        if (seed > 41) {
+            return FlowMaker.makeFirm(seed, 500, false);
+        }
         return seed > 40 ? FlowMaker.makeFair(seed, 500, false) : FlowMaker.makeWithCover(seed, 500);
     }
 

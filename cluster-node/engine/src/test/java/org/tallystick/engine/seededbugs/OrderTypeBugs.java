@@ -119,8 +119,8 @@ final class OrderTypeBugs {
                 .fromSeed(3)
                 .in(
                         "market/EquilibriumPrice.java",
-                        "int level = instrument.marketOrders(buy);",
-                        "int level = Levels.NONE;");
+                        "instrument.marketOrders(buy), sum);",
+                        "Levels.NONE, sum);");
         bug(bugs, "old text ids lost in the snapshot")
                 .fromSeed(22)
                 .in("snapshot/OrderChunks.java", "texts.oldCount() > 0", "false");

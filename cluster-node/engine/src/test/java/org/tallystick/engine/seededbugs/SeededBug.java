@@ -19,7 +19,8 @@ final class SeededBug {
         COVER,
         CHANGES,
         FAIRNESS,
-        MAKERS
+        MAKERS,
+        FIRMNESS
     }
 
     final String name;
@@ -60,6 +61,7 @@ final class SeededBug {
         ChangeBugs.addTo(bugs);
         FairnessBugs.addTo(bugs);
         MakerBugs.addTo(bugs);
+        FirmnessBugs.addTo(bugs);
         return bugs;
     }
 
@@ -100,8 +102,8 @@ final class SeededBug {
         bug(bugs, "fill off by one")
                 .in(
                         "market/Executions.java",
-                        "terms.displayedQty(maker));",
-                        "Math.max(1, terms.displayedQty(maker) - 1));");
+                        ": terms.displayedQty(maker);",
+                        ": Math.max(1, terms.displayedQty(maker) - 1);");
         bug(bugs, "a partial fill of an ordinary order does not lower its level")
                 .in(
                         "market/Executions.java",
@@ -193,9 +195,9 @@ final class SeededBug {
         bug(bugs, "uncross: sells are allocated from the back")
                 .fromSeed(4)
                 .in(
-                        "market/Executions.java",
+                        "market/Allocation.java",
                         "instrument.book().levels().head(level)",
-                        "buy ? instrument.book().levels().head(level) : instrument.book().levels().tail(level)");
+                        "isBuy ? instrument.book().levels().head(level) : instrument.book().levels().tail(level)");
         bug(bugs, "uncross: prices of trades before are forgotten")
                 .in(
                         "market/PostTradeEffects.java",
@@ -261,8 +263,8 @@ final class SeededBug {
         bug(bugs, "expiry passes over the order behind a GTC order")
                 .in(
                         "market/PendingWork.java",
-                        "            next = work.after(order);\n",
-                        "            next = work.after(order);\n"
+                        "            next = work.after(next);\n",
+                        "            next = work.after(next);\n"
                                 + "            if (next != Orders.NONE && work instanceof DayOrderExpiry) {\n"
                                 + "                next = work.after(next);\n            }\n");
         bug(bugs, "expiry does not walk on when its next order is cancelled")

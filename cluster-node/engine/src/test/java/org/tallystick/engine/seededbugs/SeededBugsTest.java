@@ -65,7 +65,9 @@ class SeededBugsTest {
             SeededBug.Needs.FAIRNESS,
             new Flows(seed -> FlowMaker.makeFair(seed, REQUESTS, false)),
             SeededBug.Needs.MAKERS,
-            new Flows(seed -> FlowMaker.makeForMakers(seed, REQUESTS)));
+            new Flows(seed -> FlowMaker.makeForMakers(seed, REQUESTS)),
+            SeededBug.Needs.FIRMNESS,
+            new Flows(seed -> FlowMaker.makeFirm(seed, REQUESTS, false)));
 
     @Test
     void shouldApplyEveryBugAndFindASample() {
