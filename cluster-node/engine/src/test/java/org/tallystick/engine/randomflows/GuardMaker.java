@@ -48,7 +48,7 @@ final class GuardMaker extends SituationMaker {
             clearBook();
         }
         Side side = dice.percent(50) ? Side.BUY : Side.SELL;
-        switch (dice.weighted(15, 18, 8, 15, 22, 15, percentMade > 75 ? 15 : 0)) {
+        switch (dice.weighted(15, 18, 8, 15, 22, 15, percentMade > 75 ? 30 : 0)) {
             case 0 -> sweepIcebergs(side);
             case 1 -> blockBand(side);
             case 2 -> repegBeyondBand(side);
@@ -166,15 +166,19 @@ final class GuardMaker extends SituationMaker {
         flow.accept(limit(account, opposite(side), worse(side, ticks + 4), dice.between(1, 10) * listing.minQty()));
     }
 
+    private void setMaintenance(int ppm) {
+        Fields tier = Fields.of("tiers")
+                .with("fromValue", 0)
+                .with("initialPpm", ppm + 50_000)
+                .with("maintenancePpm", ppm);
+        send(about("MarginTermsRequest").with("tiers", List.of(tier)));
+    }
+
     /** Index prices move the mark price of scheduled funding, or a given rate meets the guard. */
     private void fund() {
         if (dice.percent(35)) {
-            Fields tier = Fields.of("tiers")
-                    .with("fromValue", 0)
-                    .with("initialPpm", 50_000)
-                    .with("maintenancePpm", dice.oneOf(List.of(1, 900, 2_000, 4_000)));
             if (dice.percent(50)) {
-                send(about("MarginTermsRequest").with("tiers", List.of(tier)));
+                setMaintenance(dice.oneOf(List.of(1, 900, 2_000, 4_000)));
             }
             send(about(GUARD).with("maxJump", 333_333));
             send(about("FundingRequest").with("rate", dice.between(-8_000_000, 8_000_000) >> dice.between(0, 1) * 19));
@@ -203,11 +207,16 @@ final class GuardMaker extends SituationMaker {
 
     /** A computed mark leaves the anchor, and the final price is near either. */
     private void expireAtMark() {
+        clearBook();
+        // The band must leave the mark price some ticks.
+        setMaintenance(300_000);
         send(about(MARK).with(PRICE, mark()));
         send(about(GUARD).with("maxJump", 1));
-        flow.accept(limit(anybody(), Side.BUY, worse(Side.BUY, 3), 2 * listing.minQty()));
-        flow.accept(limit(anybody(), Side.SELL, worse(Side.BUY, 3), listing.minQty()));
+        int buyer = anybody();
+        long price = worse(Side.BUY, 3);
+        flow.accept(limit(buyer, Side.BUY, price, 2 * listing.minQty()));
+        flow.accept(limit(funded(other(buyer)), Side.SELL, price, listing.minQty()));
         send(about(MARK));
-        send(about("FinalPriceRequest").with(PRICE, near(2)));
+        send(about("FinalPriceRequest").with(PRICE, worse(Side.BUY, dice.weighted(20, 60, 20))));
     }
 }

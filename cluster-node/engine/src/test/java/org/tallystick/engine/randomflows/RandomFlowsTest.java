@@ -48,9 +48,8 @@ class RandomFlowsTest {
 
     /** They reach the outcomes that the default flows miss. A run of {@link #ENOUGH_FLOWS} prints them. */
     private static final long[] RARE_SEEDS = {
-        123, 124, 125, 126, 131, 132, 134, 135, 142, 144, 145, 146, 148, 151, 152, 154, 156, 157, 164, 168, 176, 177,
-        180, 184, 187, 189, 200, 202, 206, 209, 220, 225, 226, 243, 245, 251, 252, 253, 254, 257, 259, 260, 262, 267,
-        284, 304, 315, 328, 352, 362, 378, 454, 548, 688
+        123, 148, 157, 171, 176, 180, 184, 188, 191, 212, 225, 229, 234, 239, 271, 274, 303, 309, 310, 315, 328, 362,
+        412, 420, 443, 461, 506, 548, 550, 637, 668, 688, 746, 799
     };
 
     private static final boolean IS_DEFAULT_MIX = FIRST_SEED == 1 && !ALL_WITH_MONEY && !ALL_FOR_MAKERS;

@@ -2,6 +2,7 @@ package org.tallystick.engine.randomflows;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderIdKind;
@@ -57,11 +58,21 @@ final class UncrossMaker extends SituationMaker {
             restoreSometimes();
             flow.accept(new Request.Upgrade(6));
         }
+        if (hasFundedOrder() && dice.percent(40)) {
+            restoreSometimes();
+            send(about("HaltRequest"));
+        }
         for (int i = dice.between(2, 10); i > 0 && shadow.isUncrossing(listing.id()) && shadow.liveCount() > 0; i--) {
             interfere(shadow.live(Math.max(0, shadow.liveCount() - dice.between(1, 12))));
             restoreSometimes();
         }
         finishUncross();
+    }
+
+    private boolean hasFundedOrder() {
+        return IntStream.range(0, shadow.liveCount())
+                .mapToObj(shadow::live)
+                .anyMatch(order -> order.ordType() == OrdType.MARKET && order.price() != null);
     }
 
     private void finishUncross() {
@@ -116,9 +127,11 @@ final class UncrossMaker extends SituationMaker {
         for (int i = hasBracket && dice.percent(40) ? 0 : dice.between(2, 10); i > 0; i--) {
             addOrder(funded(dice.percent(30) ? holder : money.account()), side());
         }
-        if (hasMark && dice.percent(40)) {
+        if (hasMark && dice.percent(50)) {
             Side side = closing(holder);
-            flow.accept(limit(funded(other(holder)), opposite(side), nearOrFar(side), quantity()));
+            for (int i = dice.between(1, 4); i > 0; i--) {
+                flow.accept(limit(funded(other(holder)), opposite(side), nearOrFar(side), listing.minQty()));
+            }
             for (int i = dice.between(1, 3); i > 0; i--) {
                 flow.accept(order(holder, side, OrdType.MARKET, TimeInForce.DAY, part(holder))
                         .flagged(EXIT));
@@ -178,8 +191,7 @@ final class UncrossMaker extends SituationMaker {
         Fields owner = Fields.of("owner")
                 .with("participantId", VenueAccess.sessionOf(account))
                 .with("accountId", account);
-        boolean isFunded = order.ordType() == OrdType.MARKET && order.price() != null;
-        switch (dice.weighted(14, 16, 6, 6, 6, 4, 4, isQuote ? 200 : 2, 6, 8, isFunded ? 40 : 4, 14)) {
+        switch (dice.weighted(14, 16, 6, 6, 6, 4, 4, isQuote ? 200 : 2, 6, 8, 4, 14)) {
             case 0 -> change(ChangeKind.CANCEL, order, null);
             case 1 -> change(ChangeKind.REDUCE, order, dice.between(1, 3) * listing.lot());
             case 2 ->
