@@ -161,8 +161,10 @@ final class Executions {
         long slices = instrument.special() == null ? 0 : budget.sliceLimit(accountId, mostFills);
         long furthest = limit;
         CancelReason ended = null;
+        boolean hasCleared = false;
         if (instrument.protection() != null) {
             ended = clearBand(instrument, taker, limit, mostFills, mostUnits);
+            hasCleared = work != workBefore;
             mostFills -= work - workBefore;
             mostUnits -= WorkBudget.units(events.eventSeq() - seqBefore, work - workBefore);
             furthest = bands.furthestPrice(instrument, taker, limit);
@@ -187,6 +189,8 @@ final class Executions {
             ended = OrderRules.hasLimit(orders.ordType(taker))
                     ? CancelReason.IOC_REMAINDER
                     : bands.onMarketRemainder(instrument, taker);
+        } else if (ended == null && hasCleared) {
+            bands.keepBeyondBand(instrument, taker);
         }
         if (ended != null) {
             cancellations.end(taker, ended);
@@ -207,7 +211,13 @@ final class Executions {
             }
             work++;
             int maker = instrument.book().side(!orders.isBuy(taker)).firstOrder();
-            if (!links.keepApart(maker, taker) && !expireIfOverdue(maker)) {
+            if (links.keepApart(maker, taker) || expireIfOverdue(maker)) {
+                continue;
+            }
+            if (bands.keep(instrument, maker)) {
+                live.rest(instrument, maker);
+                instrument.touched();
+            } else {
                 links.withdrawKeepingStop(maker, CancelReason.PRICE_BAND);
             }
         }

@@ -130,6 +130,15 @@ final class PriceBands {
         return true;
     }
 
+    /** The same for a stop whose limit is beyond a band. Two such stops would move each other out of the book forever. */
+    void keepBeyondBand(Instrument instrument, int order) {
+        boolean buy = orders.isBuy(order);
+        long edge = instrument.protection().band(buy);
+        if (buy ? orders.price(order) > edge : orders.price(order) < edge) {
+            keep(instrument, order);
+        }
+    }
+
     private void restate(Instrument instrument, int order, RestateReason reason) {
         long open = orders.leavesQty(order);
         if (!OrderRules.hasLimit(orders.ordType(order))) {
