@@ -61,9 +61,12 @@ final class PriceBands {
 
     /** Whether an aggressor must first cancel the best opposite order, which is beyond a band in the aggressor's favour. */
     boolean isBlocked(Instrument instrument, int taker, long limit) {
-        return keepsBooksOpen
-                && !instrument.hasVolatilityAuctions()
-                && furthestPrice(instrument, taker, limit) == Instrument.NO_PRICE;
+        if (!keepsBooksOpen || furthestPrice(instrument, taker, limit) != Instrument.NO_PRICE) {
+            return false;
+        }
+        // An auction would park a peg, which would block the band again as soon as trading resumes.
+        int maker = instrument.book().side(!orders.isBuy(taker)).firstOrder();
+        return !instrument.hasVolatilityAuctions() || orders.ordType(maker) == OrdType.PEGGED;
     }
 
     private boolean isLiquidation(int order) {
