@@ -35,6 +35,9 @@ final class ReferenceTrading {
     /** The number of {@link #refreshes} from which the present aggressor takes icebergs whole. */
     private long wholeFrom;
 
+    /** Whether the present aggressor has removed an order that was beyond a band. */
+    private boolean hasCleared;
+
     ReferenceTrading(ReferenceMarket market) {
         this.market = market;
     }
@@ -52,6 +55,7 @@ final class ReferenceTrading {
     private long finish(ReferenceOrder order) {
         met = 0;
         stoppedAt = null;
+        hasCleared = false;
         if (order.standing == Standing.ACTIVE && market.reduceOnly.ends(order, RareCase.FOLLOWS_ON_ENTRY)) {
             return 0;
         }
@@ -77,6 +81,8 @@ final class ReferenceTrading {
                 && waitAtBand(order)) {
             market.note(stoppedAt == null ? RareCase.STOP_WAITS_FOR_PRICES : RareCase.STOP_WAITS_AT_BAND);
             return met;
+        } else if (stoppedAt == null && reason == null && hasCleared && isBeyondBand(order) && waitAtBand(order)) {
+            return met;
         }
         market.noteIf(stoppedAt != null && isFairLiquidation(order), RareCase.LIQUIDATION_STOPS_AT_BAND);
         if (order.open > 0 && reason != null) {
@@ -85,6 +91,11 @@ final class ReferenceTrading {
             instrument.rest(order);
         }
         return met;
+    }
+
+    private boolean isBeyondBand(ReferenceOrder order) {
+        return order.open > 0
+                && market.instrumentOf(order).protection.bands(order.price, 1).favours(!order.isBuy(), order.price);
     }
 
     private boolean isRepricedPeg(ReferenceOrder order) {
@@ -203,19 +214,25 @@ final class ReferenceTrading {
     /** Cancels the orders that are beyond a band in an aggressor's favour. Returns false if its budget ends first. */
     private boolean cancelBeyondBands(ReferenceOrder aggressor, ReferenceProtection.Range bands) {
         ReferenceInstrument instrument = market.instrumentOf(aggressor);
-        if (!market.isFirm() || bands == null || instrument.protection.settings.has("auctionSeconds")) {
+        if (!market.isFirm() || bands == null) {
             return true;
         }
+        boolean hasAuctions = instrument.protection.settings.has("auctionSeconds");
         long before = market.budget.events();
         for (ReferenceOrder resting : instrument.wouldMeet(aggressor)) {
             if (aggressor.open > 0 && resting.open > 0 && bands.favours(aggressor.isBuy(), resting.price)) {
+                if (hasAuctions && !resting.is(OrdType.PEGGED)) {
+                    return true;
+                }
                 if (met == market.budget.fillLimit(aggressor)
                         || market.budget.unitsSince(before, met) >= market.budget.unitLimit(aggressor)) {
                     return false;
                 }
                 met++;
+                hasCleared = true;
                 if (!market.links.keepApart(resting, aggressor)
-                        && !market.expireIfOverdue(resting, RareCase.OVERDUE_ORDER_MET)) {
+                        && !market.expireIfOverdue(resting, RareCase.OVERDUE_ORDER_MET)
+                        && !waitAtBand(resting)) {
                     market.note(RareCase.CANCELLED_BEYOND_BAND);
                     market.noteIf(market.links.releaseStop(resting, partner -> true), RareCase.STOP_OUTLIVES_BAND);
                     market.cancel(resting, CancelReason.PRICE_BAND);
