@@ -42,7 +42,6 @@ import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderTermsDecoder;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
-import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.ledger.ClearedInstrument;
@@ -95,12 +94,7 @@ final class Books {
                     books.derivative(instrument.id()).restore(instrument);
                     DerivativeRules rules = books.solvency.derivative(instrument.id());
                     rules.exposures.restore(instrument);
-                    rules.funding.isContinuous = engine.venue()
-                                    .exchange()
-                                    .instruments()
-                                    .get(instrument.id())
-                                    .phase()
-                            == TradingPhase.CONTINUOUS;
+                    rules.restore(engine.venue().exchange().instruments().get(instrument.id()));
                 });
         books.site.state = engine.venue().exchange().blocks().site();
         books.market.restore(engine);

@@ -2,10 +2,14 @@ package org.tallystick.archive.verify;
 
 import static java.math.BigInteger.valueOf;
 import static org.tallystick.codecs.Rules.Feature.FAIR_CLEARING;
+import static org.tallystick.codecs.Rules.Feature.FIRM_AUCTIONS;
 import static org.tallystick.codecs.Rules.Feature.LASTING_STOPS;
+import static org.tallystick.codecs.Rules.Feature.MEASURED_GUARDS;
 import static org.tallystick.codecs.Rules.Feature.SOLVENCY;
 
 import java.math.BigInteger;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.Contract;
@@ -26,6 +30,7 @@ import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.engine.market.Instrument;
 
 /** Checks the events of one derivative against the rules in force. Under version 3 it only follows them, for the upgrade. */
 final class DerivativeRules {
@@ -38,13 +43,27 @@ final class DerivativeRules {
 
     private final Predicate<Rules.Feature> inForce;
 
+    /** The exposures whose reduce-only orders have yet to be checked against their positions. */
+    private final Set<Exposure> unchecked = new LinkedHashSet<>();
+
+    /**
+     * Whether changes to orders may be waiting for an uncross in parts. No event marks its end, but the instrument accepts no
+     * order until they are applied.
+     */
+    private boolean mayWait = true;
+
     DerivativeRules(Valuation valuation, Cover cover, Predicate<Rules.Feature> inForce) {
         this.valuation = valuation;
         this.inForce = inForce;
         exposures = new Exposures(valuation, cover);
-        prices = new PriceRules(valuation);
+        prices = new PriceRules(valuation, inForce);
         runs = new RunRules(exposures, inForce);
         funding = new FundingRules(valuation, prices, cover.asset);
+    }
+
+    void restore(Instrument saved) {
+        funding.isContinuous = saved.phase() == TradingPhase.CONTINUOUS;
+        mayWait = saved.hasDueOrders();
     }
 
     void onTerms(MarginTerms terms) {
@@ -61,6 +80,7 @@ final class DerivativeRules {
     void onPhase(TradingPhase phase, long nowNs) {
         funding.accrue(nowNs);
         funding.isContinuous = phase == TradingPhase.CONTINUOUS;
+        mayWait |= !funding.isContinuous;
     }
 
     void onAmended(InstrumentAmendedDecoder event, Contract contract, TicksAndLots sizes, long nowNs) {
@@ -77,7 +97,7 @@ final class DerivativeRules {
         prices.hasIndex = true;
         funding.onIndex(valuation.ticks(price), nowNs);
         if (inForce.test(SOLVENCY)) {
-            prices.onOutsidePrice(OutsidePrice.INDEX, valuation.ticks(price), nowNs);
+            prices.onIndex(valuation.ticks(price), funding.isContinuous, nowNs);
         }
     }
 
@@ -108,7 +128,7 @@ final class DerivativeRules {
 
     private void checkFairMark(EventFields event, MarkKind kind, long mark, long nowNs) {
         if (kind == MarkKind.FUNDING) {
-            funding.checkPayment(event, nowNs);
+            funding.checkPayment(event, inForce.test(MEASURED_GUARDS), nowNs);
             if (exposures.all().stream().anyMatch(each -> each.unsettledLoss().signum() != 0)) {
                 throw Imbalance.ofRule(
                         "funding is mixed with unsettled amounts", "that a PRE_FUNDING cycle settles them first");
@@ -169,16 +189,28 @@ final class DerivativeRules {
     }
 
     void checkAccepted(OrderStateDecoder order, OrderTermsDecoder terms, boolean mustFit) {
-        Exposure exposure = exposures.of(order.accountId());
         BigInteger lots = lots(order.side(), order.leavesQty());
+        mayWait = false;
         if (order.accountId() == Contract.HOUSE) {
             runs.onHouseOrder(order.price(), lots.negate());
-        } else if (mustFit && Exposure.counts(standing(terms)) && !exposure.isReducedBy(lots)) {
+        } else if (mustFit && mayOpen(order, terms)) {
             throw notReducing(
                     "while prices are stale, order " + OrderNumber.text(order.orderId()) + " is accepted for",
                     lots,
-                    exposure);
+                    exposures.of(order.accountId()));
         }
+    }
+
+    /** Whether a new order counts, and may open a position. A market order that faces an empty book does not count. */
+    boolean addsMargin(OrderStateDecoder order, OrderTermsDecoder terms) {
+        Exposure.LiveOrder live = exposures.of(order.accountId()).orders.get(order.orderId());
+        return live != null && live.isCounted() && mayOpen(order, terms);
+    }
+
+    /** Whether an order needs funds, and does more than reduce its account's position. */
+    private boolean mayOpen(OrderStateDecoder order, OrderTermsDecoder terms) {
+        return Exposure.counts(standing(terms))
+                && !exposures.of(order.accountId()).isReducedBy(lots(order.side(), order.leavesQty()));
     }
 
     /** The order is still recorded as live. */
@@ -256,10 +288,15 @@ final class DerivativeRules {
         if (inForce.test(SOLVENCY)) {
             checkHouse();
             runs.checkEnded(MarkKind.NULL_VAL);
-            funding.checkForecast();
+            funding.endTransaction();
             prices.checkBand(valuation.mark);
-            exposures.changed().forEach(this::checkFollowing);
+            exposures.changed().stream().filter(each -> !each.following.isEmpty()).forEach(unchecked::add);
+            if (!mayWait || !inForce.test(FIRM_AUCTIONS)) {
+                unchecked.forEach(this::checkFollowing);
+                unchecked.clear();
+            }
         }
+        mayWait |= !funding.isContinuous;
         exposures.endTransaction();
     }
 

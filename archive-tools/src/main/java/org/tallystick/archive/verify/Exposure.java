@@ -143,10 +143,20 @@ final class Exposure {
                 .reduce(lots, BigInteger::add);
     }
 
+    private BigInteger mostLots() {
+        return withOrders(1).max(withOrders(-1).negate());
+    }
+
+    /** What the position locks while its prices are stale. The held price may be {@link Valuation#NONE}. */
+    BigInteger staleRisk(long held) {
+        BigInteger rise = valueOf(Math.max(0, held - valuation.mark));
+        return valuation.valueAtMark(mostLots()).max(valuation.value(withOrders(-1).negate(), rise));
+    }
+
     /** Initial margin, order losses and unsettled loss. It visits every order. */
     BigInteger margin() {
         return valuation
-                .initialMargin(withOrders(1).max(withOrders(-1).negate()))
+                .initialMargin(mostLots())
                 .add(new Shock(ZERO).orderLoss)
                 .add(unsettledLoss().max(ZERO));
     }

@@ -17,6 +17,11 @@ final class FundingRules {
     private static final long ABSENT = MarkSetDecoder.rateNullValue();
     private static final int DECIMALS = 9;
     private static final BigInteger BILLION = BigInteger.TEN.pow(DECIMALS);
+    private static final int MOST_PARTS = 8;
+
+    /** The highest rate that a guarded command may pay in parts, 0.75%. */
+    private static final long MOST_IN_PARTS = 7_500_000;
+
     private static final Forecast NO_FORECAST = new Forecast(ABSENT, ABSENT);
 
     boolean isContinuous;
@@ -37,6 +42,10 @@ final class FundingRules {
     private long dueNs = ABSENT;
     private Forecast published = NO_FORECAST;
     private boolean isChanged;
+
+    // The cycles at a given rate in this transaction, and the sum of their rates.
+    private int parts;
+    private long givenRate;
 
     private record Forecast(long timeNs, long rate) {
         static Forecast of(EventFields fields) {
@@ -148,7 +157,7 @@ final class FundingRules {
     }
 
     /** Checks the {@code MarkSet} of a funding cycle. */
-    void checkPayment(EventFields event, long nowNs) {
+    void checkPayment(EventFields event, boolean allowsParts, long nowNs) {
         long rate = event.number("rate");
         long scheduledNs = event.numberOr("scheduledTime", ABSENT);
         if (!valuation.isPerpetual || rate == ABSENT && index == Valuation.NONE) {
@@ -168,7 +177,26 @@ final class FundingRules {
                     "the funding rate " + decimal(valueOf(rate), 0) + " moves more than a step",
                     "that the price guard rejects it");
         }
+        if (rate != ABSENT) {
+            checkPart(rate, allowsParts && prices.isGuarded());
+        }
         expectPerLot(event, duePerLot(rate, nowNs));
+    }
+
+    private void checkPart(long rate, boolean allowsParts) {
+        parts++;
+        givenRate += rate;
+        if (parts > 1 && (!allowsParts || parts > MOST_PARTS || Math.abs(givenRate) > MOST_IN_PARTS)) {
+            throw Imbalance.ofRule(
+                    "one command pays the funding rate " + decimal(valueOf(givenRate), 0) + " in " + parts + " parts",
+                    allowsParts ? "that the price guard rejects it" : "one cycle");
+        }
+    }
+
+    void endTransaction() {
+        parts = 0;
+        givenRate = 0;
+        checkForecast();
     }
 
     void expectPerLot(EventFields mark, BigInteger due) {
@@ -218,7 +246,7 @@ final class FundingRules {
         checkForecast();
     }
 
-    void checkForecast() {
+    private void checkForecast() {
         if (isChanged) {
             isChanged = false;
             long rate = dueNs == ABSENT

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.IntHashSet;
 import org.agrona.collections.Long2LongHashMap;
 import org.tallystick.archive.internal.MakerText;
 import org.tallystick.archive.replay.ReferenceData;
@@ -23,14 +24,18 @@ import org.tallystick.codecs.events.MmpSetDecoder;
 import org.tallystick.codecs.events.MmpTriggeredDecoder;
 import org.tallystick.codecs.events.OrderRejectedDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
+import org.tallystick.codecs.events.PhaseChangedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TradeSideDecoder;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.codecs.types.AggressorSide;
+import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.market.ExchangeState;
 import org.tallystick.engine.market.Instrument;
 import org.tallystick.engine.request.MakerLimits;
 import org.tallystick.engine.request.MakerScope;
@@ -44,10 +49,20 @@ final class MakerRules {
     /** Engine time. */
     long nowNs = Long.MIN_VALUE;
 
+    /** Whether the rules let cancels wait for an uncross in parts. */
+    boolean hasFirmAuctions;
+
     private final Names names;
     private final Int2ObjectHashMap<Account> accounts = new Int2ObjectHashMap<>();
     private final Deque<MakerWindow> dueTriggers = new ArrayDeque<>();
     private final NavigableSet<Long> dueCancels = new TreeSet<>();
+    private final IntHashSet continuousInstruments = new IntHashSet();
+
+    /**
+     * By instrument, the covered orders whose cancels may wait for an uncross in parts. No event marks its end, but the
+     * instrument accepts no order until they are gone.
+     */
+    private final Int2ObjectHashMap<NavigableSet<Long>> waitingCancels = new Int2ObjectHashMap<>();
 
     /** The aggressor's order id in the last trade; in an uncross, minus the instrument's id. */
     private long incoming;
@@ -72,12 +87,45 @@ final class MakerRules {
             saved.members().forEach(id -> account.groups.put(id, account.protections.get(saved.groupOf(id).scope)));
         }
         Orders live = engine.orders();
+        ExchangeState state = new ExchangeState(engine.venue().exchange());
         for (Instrument instrument : ReferenceData.instruments(engine)) {
             engine.venue().exchange().forEachOrder(instrument, order -> {
                 if ((live.flags(order) & (NewOrder.QUOTE | NewOrder.MMP)) != 0) {
                     account(live.accountId(order)).orders.put(live.orderId(order), instrument.id());
                 }
             });
+            onPhase(instrument.id(), instrument.phase().value());
+            state.forEachWaitingChange(instrument, change -> {
+                if (change.cancelReason != CancelReason.NULL_VAL) {
+                    addWaiting(instrument.id(), change.orderId);
+                }
+            });
+        }
+    }
+
+    private void onPhase(int instrumentId, long phase) {
+        if (phase == TradingPhase.CONTINUOUS.value()) {
+            continuousInstruments.add(instrumentId);
+        } else {
+            continuousInstruments.remove(instrumentId);
+        }
+    }
+
+    private void addWaiting(int instrumentId, long orderId) {
+        waitingCancels.computeIfAbsent(instrumentId, id -> new TreeSet<>()).add(orderId);
+    }
+
+    private boolean isWaiting(int instrumentId, long orderId) {
+        return waitingCancels.containsKey(instrumentId)
+                && waitingCancels.get(instrumentId).contains(orderId);
+    }
+
+    private void checkNoCancelWaits(int instrumentId) {
+        if (waitingCancels.containsKey(instrumentId)) {
+            throw Imbalance.ofMarket(
+                    "order " + OrderNumber.text(waitingCancels.get(instrumentId).first())
+                            + " is still live, and its instrument trades again",
+                    "its cancel by the end of the uncross");
         }
     }
 
@@ -101,6 +149,7 @@ final class MakerRules {
 
     void onAccepted(OrderStateDecoder order) {
         checkNothingIsDue();
+        checkNoCancelWaits(order.instrumentId());
         if (order.flags().quote() || order.flags().mmp()) {
             for (MakerWindow each : covering(order.accountId(), order.instrumentId())) {
                 checkNotFrozen(each, "a protected order is accepted");
@@ -117,15 +166,19 @@ final class MakerRules {
         }
     }
 
-    void onEnded(int accountId, long orderId) {
+    void onEnded(int accountId, int instrumentId, long orderId) {
+        NavigableSet<Long> waiting = waitingCancels.get(instrumentId);
+        if (waiting != null && waiting.remove(orderId) && waiting.isEmpty()) {
+            waitingCancels.remove(instrumentId);
+        }
         Account account = accounts.get(accountId);
         if (account != null && account.orders.remove(orderId) != NO_INSTRUMENT && !dueCancels.isEmpty()) {
             dueCancels.remove(orderId);
         }
     }
 
-    void checkPulled(long orderId) {
-        if (dueCancels.isEmpty() || dueCancels.first() != orderId) {
+    void checkPulled(int instrumentId, long orderId) {
+        if (!isWaiting(instrumentId, orderId) && (dueCancels.isEmpty() || dueCancels.first() != orderId)) {
             throw Imbalance.ofMarket(
                     "market maker protection cancels order " + OrderNumber.text(orderId),
                     dueCancels.isEmpty()
@@ -135,7 +188,7 @@ final class MakerRules {
     }
 
     void onTrade(TradeDecoder trade) {
-        if (accounts.isEmpty()) {
+        if (accounts.isEmpty() && waitingCancels.isEmpty()) {
             return;
         }
         long aggressor = trade.aggressorRaw() == AggressorSide.NONE.value()
@@ -145,6 +198,9 @@ final class MakerRules {
             checkNoCancelIsDue();
         } else {
             checkNothingIsDue();
+        }
+        if (trade.aggressorRaw() != AggressorSide.NONE.value()) {
+            checkNoCancelWaits(trade.instrumentId());
         }
         incoming = aggressor;
         List<MakerWindow> buyer = count(trade, true);
@@ -156,12 +212,12 @@ final class MakerRules {
     private List<MakerWindow> count(TradeDecoder trade, boolean isBuy) {
         TradeSideDecoder side = isBuy ? trade.buy() : trade.sell();
         Account account = accounts.get(side.accountId());
-        if (account == null || !account.orders.containsKey(side.orderId())) {
-            return List.of();
-        }
-        List<MakerWindow> protections = covering(side.accountId(), trade.instrumentId());
+        boolean isProtected = account != null && account.orders.containsKey(side.orderId());
+        List<MakerWindow> protections = isProtected ? covering(side.accountId(), trade.instrumentId()) : List.of();
         for (MakerWindow each : protections) {
-            checkNotFrozen(each, "a protected order trades");
+            if (!isWaiting(trade.instrumentId(), side.orderId())) {
+                checkNotFrozen(each, "a protected order trades");
+            }
             each.count(
                     isBuy,
                     BigDecimal.valueOf(
@@ -170,7 +226,7 @@ final class MakerRules {
                     nowNs);
         }
         if (side.leavesQty() == 0) {
-            onEnded(side.accountId(), side.orderId());
+            onEnded(side.accountId(), trade.instrumentId(), side.orderId());
         }
         return protections;
     }
@@ -191,12 +247,15 @@ final class MakerRules {
             case MmpResetDecoder.TEMPLATE_ID -> reset(scope(event));
             case MmpTriggeredDecoder.TEMPLATE_ID -> trigger(scope(event), event);
             case OrderRejectedDecoder.TEMPLATE_ID -> checkRejected(event);
+            case PhaseChangedDecoder.TEMPLATE_ID -> onPhase(event.instrumentId(), event.number("phase"));
             case AccountClosedDecoder.TEMPLATE_ID -> accounts.remove(event.accountId());
-            case InstrumentDelistedDecoder.TEMPLATE_ID ->
+            case InstrumentDelistedDecoder.TEMPLATE_ID -> {
+                continuousInstruments.remove(event.instrumentId());
                 accounts.forEachInt((id, account) -> {
                     account.protections.remove(new MakerScope(id, event.instrumentId(), ""));
                     account.groups.remove(event.instrumentId());
                 });
+            }
             case ClockResetDecoder.TEMPLATE_ID -> {
                 nowNs = event.number("newTime");
                 for (Account account : accounts.values()) {
@@ -271,9 +330,17 @@ final class MakerRules {
         due.onTriggered(event, nowNs);
         account(scope.accountId()).orders.forEachLong((orderId, instrumentId) -> {
             if (covering(scope.accountId(), (int) instrumentId).contains(due)) {
-                dueCancels.add(orderId);
+                expectCancel((int) instrumentId, orderId);
             }
         });
+    }
+
+    private void expectCancel(int instrumentId, long orderId) {
+        if (hasFirmAuctions && !continuousInstruments.contains(instrumentId)) {
+            addWaiting(instrumentId, orderId);
+        } else if (!isWaiting(instrumentId, orderId)) {
+            dueCancels.add(orderId);
+        }
     }
 
     private void checkRejected(EventFields event) {

@@ -64,7 +64,8 @@ final class MakerWindow {
 
     void count(boolean isBuy, BigDecimal quantity, long nowNs) {
         if (!lasts(endNs, nowNs)) {
-            reset();
+            bought = BigDecimal.ZERO;
+            sold = BigDecimal.ZERO;
             endNs = after(nowNs, settings.windowMs());
         }
         if (isBuy) {

@@ -44,6 +44,7 @@ final class MarketRules {
     void onFrame(EventFrame frame) {
         boolean isSetBack = frame.header().engineTime() < makers.nowNs;
         makers.nowNs = frame.header().engineTime();
+        makers.hasFirmAuctions = new Rules(frame.header().rulesVersion()).has(Rules.Feature.FIRM_AUCTIONS);
         if (isSetBack) {
             EventFrame ahead = new EventFrame().wrap(frame.buffer());
             while (ahead.next()) {
@@ -93,13 +94,13 @@ final class MarketRules {
             }
         }
         if (order.leavesQty() == 0) {
-            makers.onEnded(order.accountId(), order.orderId());
+            makers.onEnded(order.accountId(), order.instrumentId(), order.orderId());
         }
     }
 
     private void onCancelled(OrderStateDecoder order, short reason) {
         if (reason == CancelReason.MMP_TRIGGERED.value()) {
-            makers.checkPulled(order.orderId());
+            makers.checkPulled(order.instrumentId(), order.orderId());
         } else if (reason == CancelReason.DISCONNECT.value() && order.flags().keepOnDisconnect()) {
             throw Imbalance.ofMarket(
                     "a disconnect cancels order " + OrderNumber.text(order.orderId()),

@@ -4,6 +4,8 @@ import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.valueOf;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.events.PriceHeldDecoder;
 import org.tallystick.codecs.snapshot.SafeguardsRecordDecoder;
@@ -18,7 +20,11 @@ final class PriceRules {
     /** Negative without a check. */
     int maxPriceAgeMs = -1;
 
+    /** Whether a mark price was given since the last index price, under rules that keep marks live. */
+    boolean isMarkGiven;
+
     private final Valuation valuation;
+    private final Predicate<Rules.Feature> inForce;
     private long anchor = Valuation.NONE;
     private long anchorNs;
     private long held = Valuation.NONE;
@@ -27,8 +33,12 @@ final class PriceRules {
     /** In parts per million; negative without a guard. */
     private long maxJump = -1;
 
-    PriceRules(Valuation valuation) {
+    /** Whether the last index price may compute a mark price. */
+    private boolean isMarkLive;
+
+    PriceRules(Valuation valuation, Predicate<Rules.Feature> inForce) {
         this.valuation = valuation;
+        this.inForce = inForce;
     }
 
     void guard(long maxJumpPpm) {
@@ -41,6 +51,10 @@ final class PriceRules {
 
     long anchor() {
         return anchor;
+    }
+
+    long held() {
+        return held;
     }
 
     void restore(SafeguardsRecordDecoder saved) {
@@ -58,11 +72,21 @@ final class PriceRules {
         held = valuation.rounded("the held price", held * oldTick, event.heldPrice());
     }
 
+    void onIndex(long price, boolean isContinuous, long nowNs) {
+        onOutsidePrice(OutsidePrice.INDEX, price, nowNs);
+        isMarkLive = inForce.test(Rules.Feature.LIVE_PRICES)
+                && isContinuous
+                && !isMarkGiven
+                && !valuation.hasMarkInterval
+                && valuation.terms.fundingIntervalMs() > 0;
+        isMarkGiven = false;
+    }
+
     /** An index, a given mark or a guarded final price was accepted. */
     void onOutsidePrice(OutsidePrice kind, long price, long nowNs) {
         boolean mayBeConfirmed = held != Valuation.NONE && kind == heldKind && !jumps(held, price);
         long next = anchorOf(kind, price);
-        if (jumps(anchor, next) && !mayBeConfirmed) {
+        if (mustHold(kind, price) && !mayBeConfirmed) {
             throw Imbalance.ofRule(
                     "the price jumps from " + valuation.price(anchor) + " to " + valuation.price(next),
                     "that the price guard holds it first");
@@ -70,6 +94,16 @@ final class PriceRules {
         anchor = next;
         anchorNs = nowNs;
         held = Valuation.NONE;
+    }
+
+    private boolean mustHold(OutsidePrice kind, long price) {
+        return jumps(anchor, anchorOf(kind, price)) && !isFinalNearMark(kind, price);
+    }
+
+    private boolean isFinalNearMark(OutsidePrice kind, long price) {
+        return kind == OutsidePrice.FINAL
+                && inForce.test(Rules.Feature.MEASURED_GUARDS)
+                && !jumps(valuation.mark, price);
     }
 
     private long anchorOf(OutsidePrice kind, long price) {
@@ -80,10 +114,11 @@ final class PriceRules {
         held = valuation.ticks(event.price());
         heldKind = event.heldKind();
         expect("the anchor", valuation.ticks(event.anchorPrice()), anchor);
-        if (!jumps(anchor, anchorOf(heldKind, held))) {
+        if (!mustHold(heldKind, held)) {
+            long near = isFinalNearMark(heldKind, held) ? valuation.mark : anchor;
             throw Imbalance.ofRule(
                     "the price " + valuation.price(held) + " is held",
-                    "that the price guard accepts it after " + valuation.price(anchor));
+                    "that the price guard accepts it after " + valuation.price(near));
         }
     }
 
@@ -98,7 +133,10 @@ final class PriceRules {
     /** The valuation still has the mark before this one. */
     void onMark(MarkKind kind, long mark, long nowNs) {
         switch (kind) {
-            case GIVEN -> onOutsidePrice(OutsidePrice.MARK, mark, nowNs);
+            case GIVEN -> {
+                onOutsidePrice(OutsidePrice.MARK, mark, nowNs);
+                isMarkGiven = inForce.test(Rules.Feature.LIVE_PRICES);
+            }
             case UPGRADE -> {
                 expect("the mark", mark, valuation.mark);
                 onOutsidePrice(OutsidePrice.MARK, mark, nowNs);
@@ -107,7 +145,8 @@ final class PriceRules {
                 // The band does not apply, and the guard only from version 5 of the rules.
             }
             case COMPUTED, TIMED -> checkBand(mark);
-            default -> expect("the mark", mark, withinBand(valuation.mark));
+            default ->
+                expect("the mark", mark, withinBand(kind == MarkKind.INDEX && isMarkLive ? mark : valuation.mark));
         }
     }
 

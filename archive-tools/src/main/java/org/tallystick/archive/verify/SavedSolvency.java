@@ -4,6 +4,7 @@ import org.agrona.DirectBuffer;
 import org.tallystick.codecs.snapshot.AssetRecordDecoder;
 import org.tallystick.codecs.snapshot.ClearingRecordDecoder;
 import org.tallystick.codecs.snapshot.DebtRecordDecoder;
+import org.tallystick.codecs.snapshot.GivenMarkRecordDecoder;
 import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
 import org.tallystick.codecs.snapshot.ReferenceChunkDecoder;
 import org.tallystick.codecs.snapshot.SafeguardsRecordDecoder;
@@ -44,6 +45,9 @@ final class SavedSolvency {
                 derivative.prices.restore(saved);
                 derivative.runs.budget.restore(saved);
                 derivative.funding.bookPremium = fields.exact("bookPremium");
+            }
+            case GivenMarkRecordDecoder.TEMPLATE_ID -> {
+                derivative.prices.isMarkGiven = true;
             }
             case ReferenceChunkDecoder.TEMPLATE_ID -> {
                 ReferenceChunkDecoder chunk = new ReferenceChunkDecoder().wrapAndApplyHeader(buffer, offset, header);

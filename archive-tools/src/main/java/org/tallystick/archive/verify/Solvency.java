@@ -1,7 +1,9 @@
 package org.tallystick.archive.verify;
 
+import java.math.BigInteger;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.tallystick.codecs.MessageLimits;
@@ -51,7 +53,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.codecs.types.TransferKind;
 
 /**
- * Checks from the events alone what versions 4 and 5 of {@code docs/reference/clearing.md} add, and throws an {@link Imbalance} where one breaks
+ * Checks from the events alone what versions 4 to 6 of {@code docs/reference/clearing.md} add, and throws an {@link Imbalance} where one breaks
  * a rule. It sees each event after the ledger has booked it.
  */
 final class Solvency {
@@ -246,24 +248,47 @@ final class Solvency {
         boolean isPayment = kind == TransferKind.WITHDRAWAL
                 || kind == TransferKind.TRANSFER
                 || kind == TransferKind.TO_SHARD && previousTemplateId != ShardDifferenceChangedDecoder.TEMPLATE_ID;
-        if (isPayment
-                && site.state == SiteState.OPEN
-                && isLocked(cover(transfer.assetId()), transfer.fromAccountId(), nowNs)) {
-            throw Imbalance.ofRule(
-                    names.ownedAccount(transfer.fromAccountId())
-                            + " pays money away while the prices of its position are stale",
-                    "a rejection");
+        if (isPayment && site.state == SiteState.OPEN) {
+            Cover cover = cover(transfer.assetId());
+            int accountId = transfer.fromAccountId();
+            if (isWhollyLocked(cover, accountId, nowNs)) {
+                throw Imbalance.ofRule(
+                        names.ownedAccount(accountId) + " pays money away while the prices of its position are stale",
+                        "a rejection");
+            }
+            checkLockedAmount(cover, accountId, "a payment", nowNs);
         }
     }
 
-    private boolean isLocked(Cover cover, int accountId, long nowNs) {
+    /** Quotes beyond the band of a future may lock more, which only the replay checks. */
+    private void checkLockedAmount(Cover cover, int accountId, String action, long nowNs) {
+        if (!rules.has(Rules.Feature.MEASURED_GUARDS)) {
+            return;
+        }
+        BigInteger locked = stalePositions(cover, accountId, nowNs)
+                .map(each -> each.staleRisk(pricesOf(each).held()))
+                .reduce(BigInteger.ZERO, BigInteger::add);
+        if (locked.signum() > 0 && cover.available(accountId).compareTo(locked) < 0) {
+            throw Imbalance.ofRule(
+                    action + " leaves " + names.ownedAccount(accountId) + " with "
+                            + cover.asset.amount(cover.available(accountId)) + " available",
+                    "at least the " + cover.asset.amount(locked) + " that stale prices lock");
+        }
+    }
+
+    private boolean isWhollyLocked(Cover cover, int accountId, long nowNs) {
         return rules.has(Rules.Feature.FAIR_CLEARING)
-                && cover.of(accountId).stream()
-                        .anyMatch(each -> each.lots.signum() != 0
-                                && derivatives
-                                        .get(each.valuation.instrumentId)
-                                        .prices
-                                        .isStale(nowNs));
+                && !rules.has(Rules.Feature.MEASURED_GUARDS)
+                && stalePositions(cover, accountId, nowNs).findAny().isPresent();
+    }
+
+    private Stream<Exposure> stalePositions(Cover cover, int accountId, long nowNs) {
+        return cover.of(accountId).stream()
+                .filter(each -> each.lots.signum() != 0 && pricesOf(each).isStale(nowNs));
+    }
+
+    private PriceRules pricesOf(Exposure exposure) {
+        return derivatives.get(exposure.valuation.instrumentId).prices;
     }
 
     private void onOrder(EventFields event, long nowNs) {
@@ -279,10 +304,12 @@ final class Solvency {
         }
         derivative.onOrder(order, terms);
         if (isInForce && templateId == OrderAcceptedDecoder.TEMPLATE_ID) {
+            Cover cover = derivative.exposures.cover;
             derivative.checkAccepted(
-                    order,
-                    terms,
-                    derivative.prices.isStale(nowNs) || isLocked(derivative.exposures.cover, order.accountId(), nowNs));
+                    order, terms, derivative.prices.isStale(nowNs) || isWhollyLocked(cover, order.accountId(), nowNs));
+            if (derivative.addsMargin(order, terms)) {
+                checkLockedAmount(cover, order.accountId(), "an order", nowNs);
+            }
         } else if (isInForce && templateId == OrderRestatedDecoder.TEMPLATE_ID) {
             derivative.checkRestated(RestateReason.get((short) event.number("reason")), order, terms);
         }

@@ -25,6 +25,7 @@ final class Valuation {
 
     final int instrumentId;
     final boolean isPerpetual;
+    final boolean hasMarkInterval;
     String symbol;
     Contract.Units units;
     long mark = NONE;
@@ -38,6 +39,7 @@ final class Valuation {
     Valuation(int instrumentId, String symbol, Contract contract) {
         this.instrumentId = instrumentId;
         isPerpetual = contract.terms().kind() == ClearingKind.PERPETUAL;
+        hasMarkInterval = contract.terms().markIntervalMs() != ClearingTerms.ABSENT;
         define(symbol, contract);
         setTerms(contract.terms().tiers(), contract.terms().houseRangePpm());
     }

@@ -14,7 +14,7 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.engine.ledger.ClearedInstrument;
 
-/** Continues a {@link SolventDay} with random orders, prices and margin parameters in its two derivatives. It may be upgraded to version 5 on the way. */
+/** Continues a {@link SolventDay} with random orders, prices and margin parameters in its two derivatives. It may be upgraded on the way. */
 final class RandomMargins {
     private final SolventDay day = new SolventDay(ClockMode.LOG);
     private final SplittableRandom random;
@@ -23,12 +23,12 @@ final class RandomMargins {
         random = new SplittableRandom(seed);
     }
 
-    Scenario play(int steps, int upgradeStep) {
+    Scenario play(int steps, int upgradeStep, int version) {
         for (int step = 1; step <= steps; step++) {
             int instrument = random.nextBoolean() ? SolventDay.OLD : SolventDay.SWAP;
             int account = SolventDay.FIRST_ACCOUNT + random.nextInt(SolventDay.ACCOUNTS.size());
             if (step == upgradeStep) {
-                OrderTypesDay.upgradeMembers(day.node, day.ops, 5);
+                OrderTypesDay.upgradeMembers(day.node, day.ops, version);
             } else if (step > upgradeStep && random.nextInt(10) == 0) {
                 operateFairly(instrument);
             } else if (random.nextInt(3) == 0) {

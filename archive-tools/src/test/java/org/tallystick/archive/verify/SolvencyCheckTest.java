@@ -23,6 +23,7 @@ import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.archive.replay.FrameLines;
 import org.tallystick.archive.scenario.ChangingDay;
 import org.tallystick.archive.scenario.FairDay;
+import org.tallystick.archive.scenario.FirmDay;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.ScenarioClient;
 import org.tallystick.archive.scenario.SolventDay;
@@ -33,7 +34,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.testing.Golden;
 import org.tallystick.testing.Seeded;
 
-/** Records of versions 4 and 5 pass, and no longer do when they are changed so that the sums still balance. */
+/** Records of versions 4 to 6 pass, and no longer do when they are changed so that the sums still balance. */
 final class SolvencyCheckTest {
     private static final Scenario DAY =
             new SolventDay(ClockMode.LOG).withForgottenReferences().pay(104).pay(103).node;
@@ -41,6 +42,8 @@ final class SolvencyCheckTest {
     private static final Scenario CHANGES = new ChangingDay(ClockMode.LOG).node;
     private static final Scenario FAIR = new FairDay(ClockMode.LOG).node;
     private static final List<String> FAIR_LINES = lines(FAIR);
+    private static final Scenario FIRM = new FirmDay().withUncrossInParts().node;
+    private static final List<String> FIRM_LINES = lines(FIRM);
 
     /** The first event whose line matches, and the value that a field gets; without one, the event is left out. */
     private static final String FORGERIES = """
@@ -305,9 +308,40 @@ final class SolvencyCheckTest {
 
     @Test
     void shouldAcceptAStopThatWaitsAtABandWithMoreThanItsPosition() {
-        Scenario day = new RandomMargins(54).play(500, 20);
+        Scenario day = new RandomMargins(54).play(500, 20, 5);
         assertTrue(lines(day).stream().anyMatch(line -> line.startsWith("PRICE_BAND #144 SWAP B 10 ")));
         assertEquals("", found(day, 1, event -> {}));
+    }
+
+    @Test
+    void shouldAcceptVersion6FromAnyEventOn() {
+        assertEquals(
+                VerifyReport.Outcome.OK, check(FIRM, 1, event -> {}).run.outcome(), () -> found(FIRM, 1, event -> {}));
+        for (long seq : events(FIRM_LINES, "(MARK|PHASE)")) {
+            assertEquals("", found(FIRM, seq, event -> {}));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            GENESIS     ; MARK LIVE 10007 | price 10008        ; the mark is 10008
+            INDEX LIVE  ; MARK LIVE 10007 | price 10020        ; the mark is 10020
+            GENESIS     ; MARK LIVE 10015 INDEX | price 10030  ; the mark is 10030
+            GENESIS     ; PRICE_GUARD LIVE                     ; 0.007 in 2 parts
+            GENESIS     ; PRICE_HELD | price 1200              ; accepts it after 1160
+            GENESIS     ; MARK JUNE 1170 | price 1280          ; the price jumps from 1000 to 1280
+            GENESIS     ; ACCEPTED #6 | leavesQty 90           ; an order leaves GUILD/ada
+            ACCEPTED #6 ; ACCEPTED #6 | leavesQty 90           ; at least the 13920 YEN that stale prices lock
+            GENESIS     ; BOOKED WITHDRAWAL | amount 78403 fromBalance 21320 toBalance -321597 ; leaves GUILD/ada with 13919 YEN
+            GENESIS     ; CANCELLED #7                         ; its cancel by the end of the uncross
+            TRADE #5    ; CANCELLED #7                         ; its cancel by the end of the uncross
+            GENESIS     ; PHASE LIVE OPENING                   ; the reduce-only order #13 stays open
+            GENESIS     ; ACCEPTED #14 | accountId 72 flags 2  ; the reduce-only order #14 stays open
+            """)
+    void shouldFindABrokenRuleOfVersion6(String from, String forgery, String expected) {
+        String found = found(FIRM, events(FIRM_LINES, from)[0], forge(FIRM_LINES, forgery));
+
+        assertTrue(found.contains(expected), found);
     }
 
     @Test
@@ -321,13 +355,14 @@ final class SolvencyCheckTest {
 
     @ParameterizedTest
     @CsvSource({
-        "999, CLOSED_OUT DELEVERAGED UNPAID MARGIN_CALL POSITION_REDUCED PRICE_HELD TRIGGERED AMENDED",
-        "20, REFUND REPAID WRITTEN_OFF PRE_FUNDING NEXT_FUNDING ANCHORED CLOCK_RESET POSITION_REDUCED"
+        "999, 5, CLOSED_OUT DELEVERAGED UNPAID MARGIN_CALL POSITION_REDUCED PRICE_HELD TRIGGERED AMENDED",
+        "20, 5, REFUND REPAID WRITTEN_OFF PRE_FUNDING NEXT_FUNDING ANCHORED CLOCK_RESET POSITION_REDUCED",
+        "20, 6, PRICE_HELD NEXT_FUNDING ANCHORED UNCROSSED POSITION_REDUCED"
     })
-    void shouldAcceptRandomMarketsFromTheStartAndFromASnapshot(int upgradeStep, String words) {
+    void shouldAcceptRandomMarketsFromTheStartAndFromASnapshot(int upgradeStep, int version, String words) {
         Set<String> seen = new HashSet<>();
         for (long seed : Seeded.seeds(Integer.getInteger("tallystick.solvency.seeds", 10))) {
-            Scenario day = new RandomMargins(seed).play(500, upgradeStep);
+            Scenario day = new RandomMargins(seed).play(500, upgradeStep, version);
             assertEquals("", found(day, 1, event -> {}), "seed " + seed);
             assertEquals("", found(day, day.lastEvent() / 2, event -> {}), "seed " + seed);
             lines(day).stream().skip(LINES.size()).forEach(line -> seen.addAll(List.of(line.split(" "))));
