@@ -17,7 +17,9 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.book.Orders;
+import org.tallystick.engine.book.Term;
 import org.tallystick.engine.market.Instrument;
+import org.tallystick.engine.request.NewOrder;
 
 /** The book of an instrument in an engine, with both sides from the best price on. */
 final class BookView {
@@ -44,6 +46,9 @@ final class BookView {
 
     final List<Level> bids = new ArrayList<>();
     final List<Level> asks = new ArrayList<>();
+    /** Whether any order is of a kind that may not trade its whole quantity in an auction. */
+    boolean mayHaveDropouts;
+
     private final IntArrayList outside = new IntArrayList();
     private final long currentPrice;
     private final TermsText terms;
@@ -61,6 +66,10 @@ final class BookView {
     }
 
     private void add(int order) {
+        mayHaveDropouts |= orders.terms().has(order, Term.OCO_ORDER_ID)
+                || orders.terms().has(order, Term.BRACKET_ORDER_ID)
+                || (orders.flags(order) & NewOrder.REDUCE_ONLY) != 0
+                || orders.terms().standing(order) == Standing.IN_AUCTION;
         if (orders.terms().standing(order) != Standing.ACTIVE) {
             outside.addInt(order);
             return;

@@ -405,7 +405,13 @@ final class Situation {
     }
 
     List<String> uncrossPrices() {
-        return book().uncrossPrices();
+        BookView book = book();
+        List<String> lines = new ArrayList<>(book.uncrossPrices());
+        if (!lines.isEmpty() && rules.has(Rules.Feature.FIRM_AUCTIONS) && book.mayHaveDropouts) {
+            lines.add("These volumes count every order in full. The exchange leaves out what linked, reduce-only and"
+                    + " unfunded market orders cannot trade.");
+        }
+        return lines;
     }
 
     private BookView book() {
