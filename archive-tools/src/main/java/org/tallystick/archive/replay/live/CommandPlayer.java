@@ -19,6 +19,7 @@ import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.codecs.entry.CapacityRequestDecoder;
 import org.tallystick.codecs.entry.GenesisDecoder;
 import org.tallystick.codecs.entry.ListRequestDecoder;
@@ -301,9 +302,9 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
         }
         if (!isFlow) {
             renewExpiries(type, originalNs);
-            leaveOut(type.field("markIntervalMs"));
             leaveOut(type.field("maxPriceAgeMs"));
-            leaveOut(type.field("fundingIntervalMs"));
+            stretch(type.field("markIntervalMs"), 1, Integer.MAX_VALUE);
+            stretch(type.field("fundingIntervalMs"), SettlementTerms.MIN_FUNDING_MS, distantFundingIntervalMs());
             if (type.templateId() == MmpRequestDecoder.TEMPLATE_ID
                     && type.field("windowMs").number(sent, BODY) > 0) {
                 type.field("windowMs").put(sent, BODY, MakerTimes.LONGEST_WINDOW_MS);
@@ -339,6 +340,19 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
                 }
             }
         }
+    }
+
+    /** Whether a derivative has an interval decides how its marks are computed. So a valid one stays, but outlasts the play. */
+    private void stretch(WireField interval, long leastMs, long stretchedMs) {
+        if (isStated(interval) && interval.number(sent, BODY) >= leastMs) {
+            interval.put(sent, BODY, stretchedMs);
+        }
+    }
+
+    /** Funding is due at the multiples of its interval. One multiple of the result was an hour ago, and the next is in 24 days. */
+    private static long distantFundingIntervalMs() {
+        long pastMs = System.currentTimeMillis() - TimeUnit.HOURS.toMillis(1);
+        return pastMs / (pastMs / Integer.MAX_VALUE + 1);
     }
 
     private void leaveOut(WireField field) {

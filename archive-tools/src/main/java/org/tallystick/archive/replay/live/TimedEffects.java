@@ -32,8 +32,8 @@ import org.tallystick.engine.ledger.Ledger;
 
 /**
  * What the original did by the clock of its log, which a play at another time and pace cannot repeat. So the play sets
- * no schedule, no interval of marks or funding, no price age and no message rate. It sends phases, marks and funding as an operator's
- * commands, and omits what was rejected for the rate or a stale price.
+ * no schedule, price age or message rate, and intervals of marks and funding that outlast the play. It sends phases,
+ * marks and funding as an operator's commands, and omits what was rejected for the rate or a stale price.
  */
 final class TimedEffects {
     /** Commands for the phases, marks and funding that the original set by itself in its last transaction. */
@@ -108,7 +108,8 @@ final class TimedEffects {
                 .divide(mark.price())
                 .saturated();
         if (mark.scheduledTime() == MarkSetDecoder.scheduledTimeNullValue()) {
-            fundingRate = rate;
+            // A guarded rate may be paid in several cycles.
+            fundingRate = fundingRate == null ? rate : fundingRate + rate;
         } else {
             commands.add(OperatorCommand.of("FundingRequest")
                     .set("instrumentId", mark.instrumentId())

@@ -25,6 +25,7 @@ import org.tallystick.archive.replay.RecordedMarket;
 import org.tallystick.archive.replay.ReplayPlan;
 import org.tallystick.archive.scenario.ClearedDay;
 import org.tallystick.archive.scenario.FairDay;
+import org.tallystick.archive.scenario.FirmDay;
 import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.ProtectedDay;
 import org.tallystick.archive.scenario.RandomQuoting;
@@ -194,6 +195,15 @@ class LivePlayTest {
     void shouldPlayScheduledFundingAtItsOriginalRate(@TempDir Path played) throws IOException {
         Scenario day = new FairDay(ClockMode.LOG).node.pass(TimeUnit.MINUTES.toNanos(1));
         day.client(Scenario.OPERATOR, "funding").command("FundingRequest instrumentId=51");
+
+        new LivePlay(day, ReplayPlan.all(), Speed.MAX, played, JobProgress.NONE).run();
+
+        assertEquals(transfers(day), transfers(NodeFolder.open(played)));
+    }
+
+    @Test
+    void shouldPlayMarksAtIndexPricesAndFundingInParts(@TempDir Path played) throws IOException {
+        Scenario day = new FirmDay().node;
 
         new LivePlay(day, ReplayPlan.all(), Speed.MAX, played, JobProgress.NONE).run();
 
