@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.tallystick.client.clearing.OrderCost;
+import org.tallystick.client.clearing.Position;
 import org.tallystick.client.clearing.Safeguards;
 import org.tallystick.client.clearing.Treasury;
 import org.tallystick.client.market.MarketListener;
@@ -259,6 +260,9 @@ final class RandomClearing {
         RequestOutcome outcome =
                 venue.client.request((side == Side.BUY ? order.buy(quantity) : order.sell(quantity))::send);
 
+        if (cost.passes() && outcome.reason() == RejectReason.STALE_PRICE && mayLoseAtQuotes()) {
+            return;
+        }
         assertEquals(cost.reason(), outcome.reason(), cost::toString);
         if (cost.passes()) {
             assertEquals(
@@ -268,6 +272,18 @@ final class RandomClearing {
             assertEquals(cost.shortfall(), cost.asset().amount(outcome.refusal().shortfall()));
             assertEquals(cost.asset().id(), outcome.refusal().assetId());
         }
+    }
+
+    /** Whether quotes in the future may lock money of the account, which no ledger knows. */
+    private boolean mayLoseAtQuotes() {
+        Position position = venue.feed.ledger().position(account, ClearedVenue.FUTURE);
+        if (!venue.feed.ledger().measuresLocks() || position == null) {
+            return false;
+        }
+        int direction = position.quantity().signum();
+        ReplicaBook book = venue.feed.market().book(ClearedVenue.FUTURE);
+        ReplicaLevel quote = direction > 0 ? book.bestAsk() : book.bestBid();
+        return quote != null && position.mark().compareTo(BigDecimal.valueOf(quote.price(), 2)) * direction > 0;
     }
 
     private long quantity() {

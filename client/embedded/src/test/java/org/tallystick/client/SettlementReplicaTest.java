@@ -22,6 +22,7 @@ import org.tallystick.client.clearing.MoneyRefusedException;
 import org.tallystick.client.clearing.OrderCost;
 import org.tallystick.client.clearing.Statement;
 import org.tallystick.client.clearing.Treasury;
+import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.RejectReason;
@@ -161,6 +162,32 @@ class SettlementReplicaTest {
                         0),
                 venue.liquidations.get(0));
         assertEquals(venue.reports, venue.copies);
+    }
+
+    /** Of 1,110 USD, 100 are margin, 1,000 are locked, and 10 can be spent. */
+    @Test
+    void shouldPreviewAnOrderThatLeavesTheLockedAmount() {
+        deposit(1, 1_010);
+        treasury.priceGuard(FUTURE, BigDecimal.TEN);
+        assertEquals("0.00", staleLock(1));
+        assertThrows(MoneyRefusedException.class, () -> treasury.mark(FUTURE, new BigDecimal("30")));
+
+        assertEquals("1000.00", staleLock(1));
+        assertEquals("2000.00", staleLock(2), "a short may lose the whole rise");
+        assertPreviewed(RejectReason.STALE_PRICE, ClearedVenue.FUTURE, Side.BUY, 1_00);
+        assertPreviewed(RejectReason.STALE_PRICE, ClearedVenue.SPOT, Side.BUY, 1_00);
+        assertPreviewed(RejectReason.NONE, ClearedVenue.SPOT, Side.BUY, 99);
+        assertPreviewed(RejectReason.STALE_PRICE, ClearedVenue.PERPETUAL, Side.BUY, 10_00);
+        deposit(1, 2);
+        assertPreviewed(RejectReason.NONE, ClearedVenue.PERPETUAL, Side.BUY, 10_00);
+    }
+
+    private String staleLock(int accountId) {
+        int usd = treasury.ledger().asset(ClearedVenue.USD).id();
+        BigDecimal listed = treasury.ledger().staleLock(accountId, usd);
+        assertEquals(listed, venue.feed.ledger().staleLock(accountId, usd));
+        assertEquals(listed, MarketFeed.restore(venue.feed.save()).ledger().staleLock(accountId, usd));
+        return listed.toString();
     }
 
     private void assertPreviewed(RejectReason expected, int instrumentId, Side side, long price) {

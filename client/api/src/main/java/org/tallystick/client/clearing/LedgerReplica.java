@@ -124,6 +124,7 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     /** Prepares for the past events in a snapshot of the public feed. A later basis or upgrade must not apply to them. */
     public void beforePublicSnapshot() {
         state.isFair = false;
+        state.measuresLocks = false;
         for (ReplicaInstrument each : state.instruments.values()) {
             each.settlementTerms = SettlementTerms.NONE;
         }
@@ -209,6 +210,11 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     @Override
     public boolean isLocked(int accountId, int assetId) {
         return state.isFair && LedgerView.super.isLocked(accountId, assetId);
+    }
+
+    @Override
+    public boolean measuresLocks() {
+        return state.measuresLocks;
     }
 
     @Override

@@ -43,6 +43,9 @@ final class LedgerState {
     /** Whether the rules have settlement terms, debts and locks. */
     boolean isFair;
 
+    /** Whether a lock is only as large as the risk. */
+    boolean measuresLocks;
+
     long timeNs;
 
     final Long2ObjectHashMap<ReplicaPosition.CountedOrder> orders = new Long2ObjectHashMap<>();

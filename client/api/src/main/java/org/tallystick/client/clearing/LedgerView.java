@@ -1,5 +1,6 @@
 package org.tallystick.client.clearing;
 
+import java.math.BigDecimal;
 import java.util.List;
 import org.tallystick.codecs.types.LedgerAccount;
 
@@ -112,8 +113,8 @@ public interface LedgerView {
     }
 
     /**
-     * {@return whether a position in a stale derivative locks an account's money} It can then only reduce positions. The ledgers
-     * of this package return false before version 5 of the rules.
+     * {@return whether a position in a stale derivative locks any of an account's money} {@link #staleLock} has the amount. The
+     * ledgers of this package return false before version 5 of the rules.
      *
      * @param accountId number of the account
      * @param assetId   number of the asset
@@ -123,5 +124,38 @@ public interface LedgerView {
                 .anyMatch(each -> each.asset().id() == assetId
                         && each.quantity().signum() != 0
                         && instrument(each.instrumentId()).safeguards().isStale());
+    }
+
+    /**
+     * {@return whether a lock is as large as the risk, as from version 6 of the rules on} Under version 5, a locked account can
+     * only reduce positions.
+     */
+    default boolean measuresLocks() {
+        return false;
+    }
+
+    /**
+     * {@return how much of an account's available balance its stale positions lock; null if there is no such asset} Payments
+     * and orders that do not reduce a position must leave this amount available. It is 0 without a lock. Where the ledger
+     * {@linkplain #measuresLocks measures locks}, it may exceed the available balance; otherwise it is all that is available.
+     *
+     * <p>The exchange also locks the loss of a future at quotes beyond its band. That depends on the order book, which a ledger
+     * does not have, so it is not included.
+     *
+     * @param accountId number of the account
+     * @param assetId   number of the asset
+     */
+    default BigDecimal staleLock(int accountId, int assetId) {
+        Asset asset = asset(assetId);
+        if (asset == null) {
+            return null;
+        }
+        if (!measuresLocks() && isLocked(accountId, assetId)) {
+            return balance(accountId, assetId).available().max(asset.amount(0));
+        }
+        return positions(accountId).stream()
+                .filter(each -> measuresLocks() && each.asset().id() == assetId)
+                .map(each -> MoneyCheck.staleRisk(each, instrument(each.instrumentId())))
+                .reduce(asset.amount(0), BigDecimal::add);
     }
 }

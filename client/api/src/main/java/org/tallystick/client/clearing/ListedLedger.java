@@ -25,7 +25,7 @@ import org.tallystick.codecs.entry.ListedPositionDecoder;
 public final class ListedLedger implements LedgerView {
     private final boolean isSupported;
     private final long eventSeq;
-    private final boolean hasLocks;
+    private final Rules rules;
     private final Map<Integer, Asset> assets = new HashMap<>();
     private final Map<Integer, ClearedInstrument> instruments = new HashMap<>();
     private final List<Balance> balances;
@@ -39,8 +39,10 @@ public final class ListedLedger implements LedgerView {
                 .mapToLong(ListEndDecoder::eventSeq)
                 .max()
                 .orElse(0);
-        hasLocks = listing.entries(ListEndDecoder::new)
-                .anyMatch(end -> new Rules(end.rulesVersion()).has(Rules.Feature.FAIR_CLEARING));
+        rules = new Rules(listing.entries(ListEndDecoder::new)
+                .mapToInt(ListEndDecoder::rulesVersion)
+                .max()
+                .orElse(0));
         listing.entries(ListedAssetDecoder::new)
                 .forEach(each -> assets.put(each.assetId(), new Asset(each.assetId(), each.symbol(), each.decimals())));
         Map<Integer, ListedInstrumentDecoder> definitions = new HashMap<>();
@@ -121,7 +123,12 @@ public final class ListedLedger implements LedgerView {
 
     @Override
     public boolean isLocked(int accountId, int assetId) {
-        return hasLocks && LedgerView.super.isLocked(accountId, assetId);
+        return rules.has(Rules.Feature.FAIR_CLEARING) && LedgerView.super.isLocked(accountId, assetId);
+    }
+
+    @Override
+    public boolean measuresLocks() {
+        return rules.has(Rules.Feature.MEASURED_GUARDS);
     }
 
     @Override

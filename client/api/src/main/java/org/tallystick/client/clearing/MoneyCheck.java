@@ -2,6 +2,7 @@ package org.tallystick.client.clearing;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
@@ -16,7 +17,11 @@ final class MoneyCheck {
     private final long limitTicks;
     private final Asset asset;
     private final Balance balance;
-    private final boolean isLocked;
+
+    /** Whether the account may only reduce positions, as under version 5 of the rules. */
+    private final boolean isWhollyLocked;
+
+    private final BigDecimal locked;
     private final List<Position> positions;
 
     /** Null where the account has none in the instrument. */
@@ -30,7 +35,8 @@ final class MoneyCheck {
         this.limitTicks = limitTicks;
         asset = isBuy || instrument.isDerivative() ? instrument.quote() : instrument.base();
         balance = ledger.balance(accountId, asset.id());
-        isLocked = ledger.isLocked(accountId, asset.id());
+        isWhollyLocked = !ledger.measuresLocks() && ledger.isLocked(accountId, asset.id());
+        locked = ledger.staleLock(accountId, asset.id());
         positions = ledger.positions(accountId);
         own = positions.stream()
                 .filter(each -> each.instrumentId() == instrument.id())
@@ -38,11 +44,27 @@ final class MoneyCheck {
                 .orElse(null);
     }
 
+    /** What a position locks from version 6 of the rules on; 0 unless its prices are stale. */
+    static BigDecimal staleRisk(Position position, ClearedInstrument derivative) {
+        Safeguards safeguards = derivative.safeguards();
+        if (!safeguards.isStale() || position.quantity().signum() == 0) {
+            return position.asset().amount(0);
+        }
+        Contract contract = derivative.contract();
+        long markTicks = derivative.ticks(derivative.mark());
+        long rise = safeguards.heldPrice() == null ? 0 : derivative.ticks(safeguards.heldPrice()) - markTicks;
+        BigDecimal mostShort = position.openSells().subtract(position.quantity());
+        BigDecimal most = position.quantity().add(position.openBuys()).max(mostShort);
+        return position.asset()
+                .amount(contract.value(lots(contract, most), markTicks)
+                        .atLeast(contract.value(lots(contract, mostShort), Math.max(0, rise))));
+    }
+
     OrderCost of(long lots, boolean isReduceOnly) {
         if (!instrument.isDerivative()) {
             return isReduceOnly
                     ? refused(lots, RejectReason.UNSUPPORTED)
-                    : judged(lots, asset.amount(contract.hold(number(lots), isBuy, limitTicks)), false, isLocked);
+                    : judged(lots, asset.amount(contract.hold(number(lots), isBuy, limitTicks)), false, () -> false);
         }
         if (instrument.isExpired() || instrument.mark() == null) {
             return refused(lots, instrument.isExpired() ? RejectReason.EXPIRED : RejectReason.NO_REFERENCE_PRICE);
@@ -64,7 +86,7 @@ final class MoneyCheck {
                         .add(loss));
         boolean hasSafeguards = instrument.safeguards().isInForce();
         boolean fits = !opposite.isBelow(isBuy ? buys : sells) || hasSafeguards && isReduceOnly && hasOnlyReduceOnly();
-        if (!fits && (isLocked || instrument.safeguards().isStale())) {
+        if (!fits && (isWhollyLocked || instrument.safeguards().isStale())) {
             return refused(lots, RejectReason.STALE_PRICE);
         }
         boolean reduces = fits
@@ -74,7 +96,7 @@ final class MoneyCheck {
                 lots,
                 own == null ? margin : margin.subtract(own.initial()),
                 reduces,
-                isLocked && exceedsShareOfCash(opposite, markTicks));
+                () -> fits && !exceedsShareOfCash(opposite, markTicks));
     }
 
     /** Whether closing the whole position at the limit would lose more than its share, by maintenance margin. */
@@ -143,10 +165,13 @@ final class MoneyCheck {
         return asset.amount(cost).compareTo(left) <= 0;
     }
 
-    private OrderCost judged(long lots, BigDecimal needed, boolean reduces, boolean breaksLock) {
+    private OrderCost judged(long lots, BigDecimal needed, boolean reduces, BooleanSupplier maySpendLocked) {
         if (!reduces && balance.available().compareTo(needed) < 0) {
             return cost(lots, needed, RejectReason.INSUFFICIENT_FUNDS);
         }
+        boolean spendsLocked = isWhollyLocked
+                || locked.signum() > 0 && balance.available().subtract(needed).compareTo(locked) < 0;
+        boolean breaksLock = spendsLocked && !maySpendLocked.getAsBoolean();
         return cost(lots, needed, breaksLock ? RejectReason.STALE_PRICE : RejectReason.NONE);
     }
 
@@ -178,12 +203,12 @@ final class MoneyCheck {
     }
 
     private ExactNumber lotsOf(Function<Position, BigDecimal> figure) {
-        return own == null
-                ? new ExactNumber()
-                : Steps.wide(
-                        figure.apply(own),
-                        contract.units().qtyDecimals(),
-                        contract.units().lotSize());
+        return own == null ? new ExactNumber() : lots(contract, figure.apply(own));
+    }
+
+    private static ExactNumber lots(Contract contract, BigDecimal quantity) {
+        return Steps.wide(
+                quantity, contract.units().qtyDecimals(), contract.units().lotSize());
     }
 
     private static ExactNumber number(long value) {

@@ -7,7 +7,9 @@ import org.tallystick.codecs.types.Side;
 /**
  * What a new order would need, by the exchange's own funds check. Trading blocks, risk limits and capacity limits are
  * not checked. A {@link ListedLedger} has only the sums of an account's orders. Where their limits or flags decide
- * whether an order may reduce a position, it lets the order pass; a {@link LedgerReplica} is exact.
+ * whether an order may reduce a position, it lets the order pass; a {@link LedgerReplica} knows them. Neither knows the
+ * money that {@linkplain LedgerView#staleLock quotes beyond the band of a future} lock, so the exchange may reject with {@code
+ * STALE_PRICE} an order that passes here.
  *
  * @param quantity  of the order; that of a reduce-only order is cut to the position
  * @param quote     the asset of value and fees

@@ -21,6 +21,9 @@ final class SavedSafeguards {
 
     private static final long FORMAT = 1;
 
+    /** Follows the debts under version 6 of the rules, where the readers of version 5 have stopped reading. */
+    private static final long MEASURED_LOCKS = 1;
+
     /** The schema version whose readers expect settlement terms and debts. */
     private static final int SETTLEMENT_SINCE = 4;
 
@@ -77,6 +80,9 @@ final class SavedSafeguards {
                 .forEach(account -> account.debts.forEach(
                         (assetId, debt) -> out.add(account.id).add(assetId).add(debt)));
         out.add(END);
+        if (state.measuresLocks) {
+            out.add(MEASURED_LOCKS).add(END);
+        }
     }
 
     static void read(LedgerState state, LongStream numbers) {
@@ -123,6 +129,7 @@ final class SavedSafeguards {
         for (long accountId = in.nextLong(); accountId != END; accountId = in.nextLong()) {
             state.account((int) accountId).setDebt((int) in.nextLong(), in.nextLong());
         }
+        state.measuresLocks |= in.hasNext() && in.nextLong() == MEASURED_LOCKS;
     }
 
     private static boolean hasDerivatives(LedgerState state) {
