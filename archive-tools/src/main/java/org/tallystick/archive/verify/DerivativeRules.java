@@ -290,7 +290,9 @@ final class DerivativeRules {
             runs.checkEnded(MarkKind.NULL_VAL);
             funding.endTransaction();
             prices.checkBand(valuation.mark);
-            exposures.changed().stream().filter(each -> !each.following.isEmpty()).forEach(unchecked::add);
+            exposures.changed().stream()
+                    .filter(each -> !each.following.isEmpty())
+                    .forEach(unchecked::add);
             if (!mayWait || !inForce.test(FIRM_AUCTIONS)) {
                 unchecked.forEach(this::checkFollowing);
                 unchecked.clear();

@@ -150,7 +150,9 @@ final class Exposure {
     /** What the position locks while its prices are stale. The held price may be {@link Valuation#NONE}. */
     BigInteger staleRisk(long held) {
         BigInteger rise = valueOf(Math.max(0, held - valuation.mark));
-        return valuation.valueAtMark(mostLots()).max(valuation.value(withOrders(-1).negate(), rise));
+        return valuation
+                .valueAtMark(mostLots())
+                .max(valuation.value(withOrders(-1).negate(), rise));
     }
 
     /** Initial margin, order losses and unsettled loss. It visits every order. */

@@ -87,7 +87,8 @@ public final class FirmDay {
         ops.tradingPhase(LIVE, TradingPhase.OPENING_AUCTION);
         order(CYD, LIVE).sell(20).limit(10_015).mmp().send();
         order(BEA, LIVE).buy(1).market().reduceOnly().send();
-        IntStream.range(0, 4).forEach(each -> order(DOT, LIVE).buy(1).limit(10_015).send());
+        IntStream.range(0, 4)
+                .forEach(each -> order(DOT, LIVE).buy(1).limit(10_015).send());
         order(BEA, LIVE).buy(5).limit(10_015).reduceOnly().send();
         ops.command("AuctionEndRequest instrumentId=71");
         node.snapshot().timer(4);

@@ -160,7 +160,8 @@ final class LiveOrderCommands {
             facts.of(order.instrument()).check(answer, "OrderChangeRejected", lead);
             ExecutionReportDecoder first = answer.first(ExecutionReportDecoder::new);
             if (first != null && first.execType() == ExecType.ORDER_STATUS) {
-                warn("order " + number + " is being filled in an auction. The change is accepted, and applies to what the"
+                warn("order " + number
+                        + " is being filled in an auction. The change is accepted, and applies to what the"
                         + " auction leaves; see 'tally order status " + number + "'");
             }
             return answer;

@@ -31,7 +31,7 @@ final class GoldenCasesTest {
     private static final String FLOW = ".flow.csv";
     private static final String EVENTS = ".events.txt";
     private static final int OLDEST_RULES = 3;
-    private static final Map<String, Integer> FIRST_RULES = 
+    private static final Map<String, Integer> FIRST_RULES =
             Map.of("clearing", 3, "solvency", 4, "changes", 4, "fairness", 5, "exits", 5, "rigging", 5, "guards", 5);
     private static final String RULE = "## ";
 

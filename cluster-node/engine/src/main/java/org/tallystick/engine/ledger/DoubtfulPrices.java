@@ -157,7 +157,9 @@ final class DoubtfulPrices {
                 return;
             }
             ExactNumber lots = isBySize
-                    ? scratch.set(quotes.quantity(level) / future.contract().units().lotSize()).atMost(lotsLeft)
+                    ? scratch.set(quotes.quantity(level)
+                                    / future.contract().units().lotSize())
+                            .atMost(lotsLeft)
                     : scratch.set(lotsLeft);
             lotsLeft.subtract(lots);
             loss.add(future.contract().value(lots, Math.min((mark - ticks) * direction, furthest)));

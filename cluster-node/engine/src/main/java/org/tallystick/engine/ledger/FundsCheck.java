@@ -410,7 +410,8 @@ public final class FundsCheck {
                     Math.min(
                             reducingDistance(contract, position, mark, isBuy),
                             coveredDistance(order, instrument, position)));
-            distance = Math.max(distance, locked > 0 ? Math.min(closing, lockedDistance(instrument, position)) : closing);
+            distance =
+                    Math.max(distance, locked > 0 ? Math.min(closing, lockedDistance(instrument, position)) : closing);
         }
         return instrument.worsen(mark, isBuy, distance);
     }

@@ -117,7 +117,8 @@ final class Allocation {
         int buy;
         int sell;
         while ((buy = first(instrument, true)) != Orders.NONE && (sell = first(instrument, false)) != Orders.NONE) {
-            boolean canTrade = live.uncrosses().canTrade(buy, price) && live.uncrosses().canTrade(sell, price);
+            boolean canTrade =
+                    live.uncrosses().canTrade(buy, price) && live.uncrosses().canTrade(sell, price);
             if (!canTrade && !(live.uncrosses().areFirm() && cross(buy, sell))) {
                 break;
             }

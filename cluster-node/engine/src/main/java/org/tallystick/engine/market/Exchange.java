@@ -99,7 +99,8 @@ public final class Exchange {
         Allocation allocation =
                 new Allocation(live, executions, cancellations, changes, selfTrades, checks, effects, budget, events);
         EquilibriumPrice auction = new EquilibriumPrice(live, cancellations.links(), checks, budget);
-        phases = new TradingPhases(live, executions, allocation, auction, cancellations, pegs, work, timetable, budget, events);
+        phases = new TradingPhases(
+                live, executions, allocation, auction, cancellations, pegs, work, timetable, budget, events);
         cascades = new Cascades(live, executions, cancellations.links(), pegs, phases, budget, events);
         jobs = new CancelJobs(live, cancellations, budget, events);
         quotes = new Quotes(live, checks, executions, cancellations, changes, events);

@@ -290,7 +290,8 @@ public final class ExchangeState {
     public void restoreWaitingChange(long orderId, long reducedQty, CancelReason reason, boolean followsPosition) {
         finish();
         int order = live.find(orderId);
-        Instrument instrument = order == Orders.NONE ? null : exchange.instruments().of(order);
+        Instrument instrument =
+                order == Orders.NONE ? null : exchange.instruments().of(order);
         require(
                 instrument != null
                         && live.uncrosses().areFirm()

@@ -65,7 +65,9 @@ final class ReferencePrices {
     /** Collar and bands were set or removed, or the rules were upgraded. */
     void onProtection(Instrument instrument) {
         PriceProtection protection = instrument.protection();
-        if (protection != null && isAnchored(instrument) && !instrument.cleared().prices().isExpired) {
+        if (protection != null
+                && isAnchored(instrument)
+                && !instrument.cleared().prices().isExpired) {
             boolean keepsPrice = ledger.keepsPricesLive() && protection.isAnchored();
             set(instrument, keepsPrice ? protection.staticReference() : anchorOf(instrument));
         } else {

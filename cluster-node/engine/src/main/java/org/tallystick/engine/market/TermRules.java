@@ -209,7 +209,8 @@ final class TermRules {
                 && type != OrdType.DARK
                 && terms.text.isPrintable()
                 && checkPresence(state, canRest) == NONE
-                && isPriceIf(isFunded || OrderRules.hasLimit(type) && standing != Standing.PARKED, state.price, instrument)
+                && isPriceIf(
+                        isFunded || OrderRules.hasLimit(type) && standing != Standing.PARKED, state.price, instrument)
                 && isPriceIf(OrderRules.isStop(type) && !awaitsStop, terms.get(Term.STOP_PRICE), instrument)
                 && isPriceIf(terms.has(Term.PEG_LIMIT), terms.get(Term.PEG_LIMIT), instrument)
                 && (terms.has(Term.DISPLAY_QTY) ? shown > 0 && shown <= terms.get(Term.DISPLAY_QTY) : shown == ABSENT);

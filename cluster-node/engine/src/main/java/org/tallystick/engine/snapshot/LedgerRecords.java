@@ -91,7 +91,9 @@ final class LedgerRecords implements SnapshotPart {
             case SafeguardsRecordDecoder.TEMPLATE_ID ->
                 readSafeguards(new SafeguardsRecordDecoder().wrapAndApplyHeader(from, offset, readHeader));
             case GivenMarkRecordDecoder.TEMPLATE_ID -> {
-                int id = new GivenMarkRecordDecoder().wrapAndApplyHeader(from, offset, readHeader).instrumentId();
+                int id = new GivenMarkRecordDecoder()
+                        .wrapAndApplyHeader(from, offset, readHeader)
+                        .instrumentId();
                 require(ledger.keepsPricesLive() && instrument != null && instrument.id() == id, "given mark of", id);
                 instrument.guard().isMarkGiven = true;
             }

@@ -210,7 +210,10 @@ final class LedgerWriter {
         SnapshotParts.emit(record, sink);
         if (guard.isMarkGiven) {
             SnapshotParts.emit(
-                    new GivenMarkRecordEncoder().wrapAndApplyHeader(buffer, 0, header).instrumentId(of.id()), sink);
+                    new GivenMarkRecordEncoder()
+                            .wrapAndApplyHeader(buffer, 0, header)
+                            .instrumentId(of.id()),
+                    sink);
         }
         if (ledger.isFair()) {
             SettlementTerms terms = of.settlementTerms();

@@ -148,8 +148,7 @@ public final class FlowMaker {
     /** Either of these with what version 5 has added. It begins under that version, or upgrades from version 3 or 4. */
     public static Flow makeFair(long seed, int requests, boolean changesVenue) {
         return withClosingLists(
-                new FlowMaker(
-                        ~Long.reverseBytes(seed), true, changesVenue ? Content.CHANGES : Content.COVER, 5, false),
+                new FlowMaker(~Long.reverseBytes(seed), true, changesVenue ? Content.CHANGES : Content.COVER, 5, false),
                 requests);
     }
 
@@ -177,7 +176,8 @@ public final class FlowMaker {
     public static Flow makeForMakers(long seed, int requests) {
         Dice dice = new Dice(seed);
         Content content = dice.oneOf(List.of(Content.CONTROLS, Content.CONTROLS, Content.COVER, Content.CHANGES));
-        return withClosingLists(new FlowMaker(dice.next(), true, content, content == Content.CONTROLS ? 4 : 5, true), requests);
+        return withClosingLists(
+                new FlowMaker(dice.next(), true, content, content == Content.CONTROLS ? 4 : 5, true), requests);
     }
 
     /** The step also limits protected orders, so it is mostly longer than in other flows. */

@@ -126,7 +126,8 @@ final class GuardMaker extends SituationMaker {
         send(about(REFERENCE).with(PRICE, mark()));
         flow.accept(order(anybody(), side, OrdType.PEGGED, TimeInForce.GTC, listing.minQty())
                 .at(worse(side, 4))
-                .with(StatedTerms.NONE.with(StatedTerm.PEG_TYPE, (side == Side.BUY ? PegType.ASK : PegType.BID).value())));
+                .with(StatedTerms.NONE.with(
+                        StatedTerm.PEG_TYPE, (side == Side.BUY ? PegType.ASK : PegType.BID).value())));
         flow.accept(limit(anybody(), opposite(side), worse(side, 3), listing.minQty()));
     }
 

@@ -428,7 +428,8 @@ class RareFlowsTest {
                         new Request.Uncross(1, null),
                         new Request.Timer()));
 
-        assertEquals(1, events.stream().filter(Event.Cancelled.class::isInstance).count());
+        assertEquals(
+                1, events.stream().filter(Event.Cancelled.class::isInstance).count());
     }
 
     /**
@@ -457,14 +458,15 @@ class RareFlowsTest {
             requests.add(marketExit(account));
         }
         for (int pair = 0; pair <= shorts; pair++) {
-            requests.add(new Request.Linked(List.of(
-                    limit(3, maker, Side.SELL, 1_000, 1), limit(3, maker, Side.BUY, 2_800 - 100 * pair, 50))));
+            requests.add(new Request.Linked(
+                    List.of(limit(3, maker, Side.SELL, 1_000, 1), limit(3, maker, Side.BUY, 2_800 - 100 * pair, 50))));
         }
         requests.add(limit(3, maker, Side.SELL, 1_000, 1));
         requests.add(new Request.Uncross(3, null));
 
         long funded = assertAlike(underNewestRules(maker, 100, 100), requests).stream()
-                .filter(event -> event instanceof Event.Restated restated && restated.reason() == RestateReason.ACTIVATED)
+                .filter(event ->
+                        event instanceof Event.Restated restated && restated.reason() == RestateReason.ACTIVATED)
                 .count();
 
         assertEquals(shorts == 8 ? 0 : 1, funded);
@@ -488,7 +490,8 @@ class RareFlowsTest {
     private static Request deposit(int account, long dollars) {
         return new Request.Command(
                 VenueAccess.OPERATOR,
-                MoneyMaker.payment("DepositRequest", MarketTerms.MAX_INSTRUMENTS, account, BigInteger.valueOf(dollars)));
+                MoneyMaker.payment(
+                        "DepositRequest", MarketTerms.MAX_INSTRUMENTS, account, BigInteger.valueOf(dollars)));
     }
 
     private static MarketTerms underNewestRules(int accounts, long maxFills, long maxWorkPerStep) {

@@ -37,7 +37,7 @@ final class ReferenceContract {
 
     Long mark;
     Long index;
-    
+
     /** From version 6 on: whether a mark price was given since the last index price. */
     boolean isMarkGiven;
 

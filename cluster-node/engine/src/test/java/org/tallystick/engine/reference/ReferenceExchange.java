@@ -95,7 +95,9 @@ public final class ReferenceExchange {
             beginTransaction(false);
         }
         market.noteIf(
-                version >= 6 && !market.isFirm() && market.instruments.keySet().stream().anyMatch(this::isUncrossing),
+                version >= 6
+                        && !market.isFirm()
+                        && market.instruments.keySet().stream().anyMatch(this::isUncrossing),
                 RareCase.UPGRADE_IN_UNCROSS);
         market.rulesVersion = Math.max(market.rulesVersion, version);
         if (bringsCover) {

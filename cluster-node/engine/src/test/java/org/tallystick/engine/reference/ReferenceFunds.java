@@ -136,8 +136,7 @@ record ReferenceFunds(ReferenceMarket market) {
         } else if (replaced == null || needsCover || !isNoDearer(order, replaced, others)) {
             checkMoney(order, others);
         }
-        refuseIf(
-                holdsLockedCash(order, replaced == null ? ZERO : replaced.held, others), RejectReason.STALE_PRICE);
+        refuseIf(holdsLockedCash(order, replaced == null ? ZERO : replaced.held, others), RejectReason.STALE_PRICE);
     }
 
     private void checkRoom(ReferenceOrder order) {

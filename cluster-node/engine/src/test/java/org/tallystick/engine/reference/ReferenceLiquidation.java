@@ -230,7 +230,8 @@ final class ReferenceLiquidation {
                     those(
                             margins.ordersIn(instrument),
                             order -> !market.noteIf(margins.reduces(order), RareCase.REDUCING_ORDER_STAYS)
-                                    && !market.noteIf(market.waits.isNeeded(order), RareCase.MARGIN_CALL_SPARES_ORDER)));
+                                    && !market.noteIf(
+                                            market.waits.isNeeded(order), RareCase.MARGIN_CALL_SPARES_ORDER)));
         }
     }
 

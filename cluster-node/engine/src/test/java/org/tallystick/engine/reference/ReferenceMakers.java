@@ -222,7 +222,8 @@ final class ReferenceMakers {
     }
 
     void cancel(ReferenceOrder order) {
-        if (order.open == 0 || market.waits.defersCancel(order, CancelReason.MMP_TRIGGERED, RareCase.MMP_CANCEL_WAITS)) {
+        if (order.open == 0
+                || market.waits.defersCancel(order, CancelReason.MMP_TRIGGERED, RareCase.MMP_CANCEL_WAITS)) {
             return;
         }
         ReferenceOrder entry = market.links.entryOf(order);

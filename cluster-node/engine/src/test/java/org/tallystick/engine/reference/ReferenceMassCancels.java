@@ -289,7 +289,8 @@ final class ReferenceMassCancels {
             if (!job.meets(order)) {
                 job.passed.add(order);
             } else if (!job.isFreeze && market.waits.isNeeded(order)) {
-                market.note(job.reason == CancelReason.KILLED ? RareCase.KILL_SKIPS_ORDER : RareCase.FILTER_SKIPS_ORDER);
+                market.note(
+                        job.reason == CancelReason.KILLED ? RareCase.KILL_SKIPS_ORDER : RareCase.FILTER_SKIPS_ORDER);
                 job.passed.add(order);
                 job.hasSkipped = true;
             } else {

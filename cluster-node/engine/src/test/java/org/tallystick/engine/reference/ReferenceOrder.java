@@ -36,8 +36,6 @@ final class ReferenceOrder {
     /** Of a trailing leg: whether only the last trade counts, because trailing stops have not moved since it woke. */
     boolean isJustWoken;
 
-    
-
     /** What it is valued at while it has neither a price nor a stop price. */
     private long lastPrice;
 

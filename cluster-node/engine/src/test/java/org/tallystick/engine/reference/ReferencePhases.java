@@ -126,9 +126,8 @@ record ReferencePhases(ReferenceMarket market) {
 
     /** The part of a timer event. Returns whether any instrument had an uncross, or changes that waited for one. */
     boolean continueUncrosses() {
-        List<ReferenceInstrument> unfinished = market.instruments.values().stream()
-                .filter(this::isUnfinished)
-                .toList();
+        List<ReferenceInstrument> unfinished =
+                market.instruments.values().stream().filter(this::isUnfinished).toList();
         long before = market.budget.events();
         for (ReferenceInstrument instrument : unfinished) {
             boolean isBehind = market.isBehind(instrument);

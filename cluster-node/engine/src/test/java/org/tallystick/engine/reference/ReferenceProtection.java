@@ -108,7 +108,8 @@ final class ReferenceProtection {
 
     private long atDistance(ReferenceMarket market, long anchor, long distance) {
         if (distance == 0
-                || market.noteIf(Math.abs(anchor - staticReference) <= Math.abs(distance) / 4, RareCase.DISTANCE_ENDS)) {
+                || market.noteIf(
+                        Math.abs(anchor - staticReference) <= Math.abs(distance) / 4, RareCase.DISTANCE_ENDS)) {
             return anchor;
         }
         market.note(RareCase.DISTANCE_KEPT);

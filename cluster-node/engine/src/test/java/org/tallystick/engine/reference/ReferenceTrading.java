@@ -200,7 +200,8 @@ final class ReferenceTrading {
             market.budget.matched(order, met, market.budget.unitsSince(before, met), searched);
             return reason;
         }
-        reason = match(order, bands, before, market.budget.fillLimit(order), market.budget.unitLimit(order), Long.MAX_VALUE);
+        reason = match(
+                order, bands, before, market.budget.fillLimit(order), market.budget.unitLimit(order), Long.MAX_VALUE);
         market.budget.matched(order, met, market.budget.unitsSince(before + freeEvents, met), 0);
         if (reason != null) {
             return reason;

@@ -117,10 +117,7 @@ final class OrderTypeBugs {
                 .in("market/TradingPhases.java", "reviewAuctionOrders(instrument, true);", "");
         bug(bugs, "auction price ignores market orders")
                 .fromSeed(3)
-                .in(
-                        "market/EquilibriumPrice.java",
-                        "instrument.marketOrders(buy), sum);",
-                        "Levels.NONE, sum);");
+                .in("market/EquilibriumPrice.java", "instrument.marketOrders(buy), sum);", "Levels.NONE, sum);");
         bug(bugs, "old text ids lost in the snapshot")
                 .fromSeed(22)
                 .in("snapshot/OrderChunks.java", "texts.oldCount() > 0", "false");

@@ -7,8 +7,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.MessageLimits;
-import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.NodePrincipal;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.AccountDefinitionEncoder;
 import org.tallystick.codecs.entry.AuctionIndicativeRequestEncoder;
@@ -227,7 +227,8 @@ final class CommandBytes {
             RulesUpgradeEncoder message = new RulesUpgradeEncoder().wrapAndApplyHeader(buffer, 0, header);
             return message(OPERATOR, message.rulesVersion(rulesVersion).encodedLength());
         }
-        schemaVersion = new Rules(Math.max(rulesVersion, request.firstRules() >= 3 ? request.firstRules() : 1)).schemaVersion();
+        schemaVersion =
+                new Rules(Math.max(rulesVersion, request.firstRules() >= 3 ? request.firstRules() : 1)).schemaVersion();
         if (request instanceof Request.StateMemory stated) {
             header.wrap(buffer, 0);
             return message(

@@ -255,7 +255,8 @@ record OrderRoutes(OrderRequests requests) {
     private CompletableFuture<ObjectNode> afterUncross(
             Call call, Fields fields, OrderInfo before, PendingCommand.Receipt receipt, int pollsLeft) {
         ExecutionReportDecoder status = receipt.outcome().first(ExecutionReportDecoder::new);
-        OrderInfo order = requests.history().order(before.participantId(), status == null ? before.orderId() : status.orderId());
+        OrderInfo order =
+                requests.history().order(before.participantId(), status == null ? before.orderId() : status.orderId());
         if (order != null && order.status() == OrdStatus.FILLED) {
             throw tooLate(call, order);
         }

@@ -253,7 +253,11 @@ public final class ReportWriter {
                 .add(FixFields.CL_ORD_ID, clOrdId)
                 .add(ExecID.FIELD, execId)
                 .add(FixFields.EXEC_TYPE, execType)
-                .add(FixFields.ORD_STATUS, execType == PENDING_CANCEL ? PENDING_CANCEL : (char) progress.status().value())
+                .add(
+                        FixFields.ORD_STATUS,
+                        execType == PENDING_CANCEL
+                                ? PENDING_CANCEL
+                                : (char) progress.status().value())
                 .add(Account.FIELD, reference.labelsOf(report).account())
                 .add(FixFields.SYMBOL, security.symbol())
                 .add(
