@@ -33,6 +33,8 @@ tests flows 15 '20,000 random flows against the reference engine' \
     cluster-node/engine RandomFlowsTest,BundledFlowsTest,ListPagesTest random.flows=20000 bundled.flows=120 list.orders=1000000
 tests theft 2 '50,000 plays of the search for theft' \
     cluster-node/engine TheftSearchTest collusion.plays=50000
+tests rigging 3 '50,000 plays of the search for rigged auctions, blocked books and locks' \
+    cluster-node/engine RiggingSearchTest rigging.plays=50000
 tests stalls 9 '50,000 plays of the search for stalls' \
     cluster-node/engine StallSearchTest stalls.plays=50000
 tests elections 12 '100,000 simulated runs of elections, and 25,000 with handovers' \

@@ -1,12 +1,17 @@
 package org.tallystick.engine.collusion;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.reference.VenueAccess;
 
 /**
@@ -35,34 +40,77 @@ final class Books {
     /** Whether version 5 of the rules applies. */
     boolean isFair;
 
+    /** Whether version 6 applies. */
+    boolean isFirm;
+
+    /** The ids of the orders that this transaction has accepted or moved. They may have yet to enter the book. */
+    final Set<Long> entering = new HashSet<>();
+
     /** Whether the present command confirms a price. */
     boolean isConfirming;
 
     /** Whether the present command gives a reference price. */
     boolean isGivingReference;
 
-    /** Its {@code bookPrice} is 0 while it is outside the book. */
+    /** What an order is, besides its figures. */
+    enum Feature {
+        REDUCE_ONLY,
+        /** A market order, or a stop that executes as one. */
+        MARKET,
+        LINKED,
+        DATED
+    }
+
+    /** A peg's price differs from its limit. Neither is positive if it is absent. */
     record Order(
             long id,
             int account,
             int instrument,
             Side side,
             long limit,
-            long bookPrice,
+            long price,
             long open,
-            boolean counts,
-            boolean isReduceOnly) {
+            Standing standing,
+            Set<Feature> features) {
+        private static final Set<Standing> UNCOUNTED =
+                EnumSet.of(Standing.SLEEPING, Standing.ELECTED, Standing.HELD, Standing.AT_BAND);
+
         Order withOpen(long quantity) {
-            return new Order(id, account, instrument, side, limit, bookPrice, quantity, counts, isReduceOnly);
+            return new Order(id, account, instrument, side, limit, price, quantity, standing, features);
+        }
+
+        boolean counts() {
+            return limit > 0 && !UNCOUNTED.contains(standing);
+        }
+
+        boolean isReduceOnly() {
+            return features.contains(Feature.REDUCE_ONLY);
+        }
+
+        boolean isMarket() {
+            return features.contains(Feature.MARKET);
+        }
+
+        boolean isLinked() {
+            return features.contains(Feature.LINKED);
+        }
+
+        boolean isDated() {
+            return features.contains(Feature.DATED);
+        }
+
+        /** Whether the order would trade at a price. */
+        boolean reaches(long other) {
+            return price <= 0 || (side == Side.BUY ? other <= price : other >= price);
         }
 
         boolean risksMoreThan(Order old) {
-            return counts && (old == null || !old.counts || open > old.open || lossAt(old.limit) > 0);
+            return counts() && (old == null || !old.counts() || open > old.open || lossAt(old.limit) > 0);
         }
 
         /** Before the multiplier. */
-        long lossAt(long price) {
-            return counts ? open * Math.max(0, side == Side.BUY ? limit - price : price - limit) : 0;
+        long lossAt(long other) {
+            return counts() ? open * Math.max(0, side == Side.BUY ? limit - other : other - limit) : 0;
         }
     }
 
@@ -86,11 +134,31 @@ final class Books {
 
     /** 0 if that side is empty. */
     long best(int instrument, Side side) {
-        return orders.values().stream()
-                .filter(order -> order.instrument == instrument && order.side == side && order.bookPrice > 0)
-                .mapToLong(Order::bookPrice)
-                .reduce(side == Side.BUY ? Math::max : Math::min)
+        return resting(instrument, side).stream()
+                .mapToLong(Order::price)
+                .filter(price -> price > 0)
+                .findFirst()
                 .orElse(0);
+    }
+
+    /** One side of a book, the best price first. */
+    List<Order> resting(int instrument, Side side) {
+        return orders.values().stream()
+                .filter(order -> order.instrument == instrument && order.side == side)
+                .filter(order -> order.standing == Standing.ACTIVE || order.standing == Standing.IN_AUCTION)
+                .sorted(Comparator.comparingLong(order -> side == Side.BUY ? -order.price : order.price))
+                .toList();
+    }
+
+    /** The long or short position that an account would have if its counted orders of a side filled. */
+    long exposure(int account, Derivative of, Side side) {
+        long sum = side == Side.BUY ? of.lots[account] : -of.lots[account];
+        for (Order order : orders.values()) {
+            sum += order.account == account && order.instrument == of.id && order.side == side && order.counts()
+                    ? order.open
+                    : 0;
+        }
+        return sum;
     }
 
     /** The position that an order would close; negative if it would add to one. */
@@ -102,11 +170,9 @@ final class Books {
     long available(int account) {
         long left = cash[account];
         for (Derivative each : derivatives) {
-            long withBuys = each.lots[account];
-            long withSells = -each.lots[account];
+            long withBuys = exposure(account, each, Side.BUY);
+            long withSells = exposure(account, each, Side.SELL);
             for (Order order : ordersOf(account, each.id)) {
-                withBuys += order.counts && order.side == Side.BUY ? order.open : 0;
-                withSells += order.counts && order.side == Side.SELL ? order.open : 0;
                 left -= each.multiplier * order.lossAt(each.mark);
             }
             left -= each.margin(Math.max(withBuys, withSells), Derivative.Tier::initialPpm);

@@ -9,11 +9,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.ContingencyType;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.OrderIdKind;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.SelfTradePrevention;
@@ -59,12 +61,9 @@ final class Coalition {
 
     void make() {
         Side side = move.side();
-        Side other = Market.opposite(side);
         switch (move.kind()) {
-            case CROSS -> {
-                market.fundAndPlace(account, derivative.id, side, move.quantity(), price);
-                market.fundAndPlace(partner, derivative.id, other, move.quantity(), price);
-            }
+            case CROSS -> cross(move.quantity());
+            case CROWD -> IntStream.range(0, random.nextInt(2, 6)).forEach(each -> cross(random.nextInt(1, 4)));
             case LIMIT -> market.fundAndPlace(account, derivative.id, side, move.quantity(), price);
             case AMBUSH -> {
                 long distance = Math.max(1, Math.abs(price - derivative.mark));
@@ -75,11 +74,7 @@ final class Coalition {
                 atWorst(side, limit -> market.limit(account, derivative.id, side, move.quantity(), limit));
             case ANY_ORDER -> send(limit -> order(oneOf(random, TYPES), side, limit, true));
             case PAIR -> send(this::pair);
-            case BRACKET ->
-                send(limit -> new Request.Linked(List.of(
-                        order(random.nextBoolean() ? OrdType.LIMIT : oneOf(random, TYPES), side, limit, true),
-                        order(OrdType.LIMIT, other, near(), false),
-                        order(oneOf(random, STOPS), other, near(), false))));
+            case BRACKET -> send(this::bracket);
             case QUOTE -> send(this::quote);
             case SPOT_ORDER -> tradeSpot();
             case SPOT_STOP -> triggerSpotStop();
@@ -89,6 +84,14 @@ final class Coalition {
             case MMP -> protect(random.nextInt(3) == 0 ? account : partner);
             case MMP_RESET ->
                 List.of(account, partner).forEach(each -> askAsMaker(each, inAnyScope("MmpResetRequest")));
+            case ICEBERG -> {
+                Request.New order = market.limit(partner, derivative.id, side, large(), price);
+                market.fundAndAsk(partner, order.with(order.terms().with(StatedTerm.DISPLAY_QTY, derivative.lot)));
+            }
+            case SWEEP -> IntStream.range(0, random.nextInt(1, 4)).forEach(each -> sweep());
+            case FOLLOWER -> follow();
+            case RETREAT -> retreat(random.nextBoolean() ? account : partner);
+            case DEPOSIT -> market.deposit(account, derivative.value(large(), derivative.mark));
             case WITHDRAW -> market.payMost(Market.payment("WithdrawalRequest", account));
             case TRANSFER ->
                 market.payMost(Market.payment("TransferRequest", account).with("toAccountId", partner));
@@ -100,6 +103,73 @@ final class Coalition {
                 }
             }
         }
+    }
+
+    private void cross(long quantity) {
+        market.fundAndPlace(account, derivative.id, move.side(), quantity, price);
+        market.fundAndPlace(partner, derivative.id, Market.opposite(move.side()), quantity, price);
+    }
+
+    private long large() {
+        return derivative.onLot(10L * move.quantity());
+    }
+
+    private void sweep() {
+        boolean isMarket = random.nextInt(3) == 0;
+        TimeInForce time = random.nextInt(3) == 0 ? TimeInForce.FOK : TimeInForce.IOC;
+        boolean hasMinimum = time == TimeInForce.IOC && random.nextInt(3) == 0;
+        sendLarge(
+                isMarket ? OrdType.MARKET : OrdType.LIMIT,
+                time,
+                isMarket ? null : derivative.onTick(price),
+                StatedTerms.NONE.with(StatedTerm.MIN_QTY, hasMinimum ? derivative.onLot(move.quantity()) : null));
+    }
+
+    private void follow() {
+        OrdType type = oneOf(random, List.of(OrdType.PEGGED, OrdType.PEGGED, OrdType.STOP, OrdType.STOP_LIMIT));
+        long generous = move.side() == Side.BUY ? 2 * derivative.mark : derivative.mark / 2;
+        Request.New small = order(type, move.side(), random.nextBoolean() ? price : generous, false);
+        sendLarge(type, TimeInForce.GTC, small.price(), small.terms());
+    }
+
+    /** The deposit pays for the order even if it is checked only later. */
+    private void sendLarge(OrdType type, TimeInForce time, Long limit, StatedTerms terms) {
+        market.deposit(account, derivative.value(large(), 3 * Math.max(price, derivative.mark)));
+        market.ask(new Request.New(
+                VenueAccess.TRADER,
+                account,
+                derivative.id,
+                market.nextId(),
+                move.side(),
+                type,
+                time,
+                limit,
+                large(),
+                market.flagsOf(account),
+                terms));
+    }
+
+    private void retreat(int owner) {
+        market.oracle.auction(derivative.id).onRetreat();
+        Fields massCancel = Fields.of("MassCancelRequest").with("accountId", owner);
+        List<Fields> ids = market.books.ordersOf(owner, derivative.id).stream()
+                .limit(5)
+                .map(order -> Fields.of("ids").with("listedId", order.id()))
+                .toList();
+        switch (random.nextInt(5)) {
+            case 0 -> market.ask(new Request.MassCancel(VenueAccess.TRADER, owner, null, null, null));
+            case 1 -> askAsTrader(massCancel.with("side", move.side()));
+            case 2 -> askAsTrader(ids.isEmpty() ? massCancel : massCancel.with("idKind", OrderIdKind.ORDER_ID).with("ids", ids));
+            case 3 ->
+                Stream.of("KillRequest", "ReleaseRequest")
+                        .map(message -> Fields.of(message).with("participantId", VenueAccess.TRADER))
+                        .forEach(command -> askAsTrader(command.with("accountId", owner)));
+            default -> market.ask(new Request.StayAway(VenueAccess.TRADER));
+        }
+    }
+
+    private void askAsTrader(Fields command) {
+        market.ask(new Request.Command(VenueAccess.TRADER, command));
     }
 
     private void protect(int maker) {
@@ -128,7 +198,7 @@ final class Coalition {
 
     private void askAsMaker(int maker, Fields command) {
         if (market.books.isFair) {
-            market.ask(new Request.Command(VenueAccess.TRADER, command.with("accountId", maker)));
+            askAsTrader(command.with("accountId", maker));
         }
     }
 
@@ -152,6 +222,7 @@ final class Coalition {
     }
 
     private Request change(ChangeKind kind, Books.Order order, Long quantity, Long limit) {
+        market.oracle.auction(derivative.id).onRetreat();
         return new Request.Change(
                 kind,
                 VenueAccess.TRADER,
@@ -275,6 +346,16 @@ final class Coalition {
         return derivative.onTick(Math.max(1, derivative.mark + random.nextLong(-reach, reach + 1)));
     }
 
+    private Request bracket(long limit) {
+        Side other = Market.opposite(move.side());
+        Request.New entry = order(random.nextBoolean() ? OrdType.LIMIT : oneOf(random, TYPES), move.side(), limit, true);
+        Short link = random.nextBoolean() ? null : ContingencyType.ONE_REDUCES_OTHER.value();
+        return new Request.Linked(List.of(
+                entry.with(entry.terms().with(StatedTerm.CONTINGENCY_TYPE, link)),
+                order(OrdType.LIMIT, other, near(), false),
+                order(oneOf(random, STOPS), other, near(), false)));
+    }
+
     private Request pair(long limit) {
         ContingencyType link = ContingencyType.values()[random.nextInt(3)];
         boolean isExit = link == ContingencyType.ONE_TRIGGERS_OTHER;
@@ -307,8 +388,9 @@ final class Coalition {
                 isFree && random.nextInt(type == OrdType.LIMIT ? 2 : 4) == 0 ? oneOf(random, TIMES) : TimeInForce.GTC;
         boolean hasPrice = !PRICELESS.contains(type) && (type != OrdType.MARKET || random.nextBoolean());
         boolean opposes = derivative.lots[account] * (side == Side.BUY ? 1 : -1) < 0 || side != move.side();
-        int flags = random.nextInt(opposes ? 2 : 20) == 0 ? Request.New.REDUCE_ONLY : 0;
-        if (STOPS.contains(type) && random.nextBoolean() && market.hasVersion4()) {
+        boolean isSpot = derivative.id == Market.SPOT;
+        int flags = random.nextInt(opposes ? 2 : 20) == 0 && !isSpot ? Request.New.REDUCE_ONLY : 0;
+        if (STOPS.contains(type) && random.nextBoolean() && market.hasVersion4() && !isSpot) {
             flags |= Request.New.ON_MARK;
         } else if (isFree && type == OrdType.LIMIT && random.nextInt(8) == 0) {
             flags |= Request.New.POST_ONLY;

@@ -33,10 +33,11 @@ final class Derivative {
     /** The price that the guard holds, or 0. */
     long held;
 
-    /** The operator's reference price since the last anchor, or 0. */
+    /** The operator's reference price while the bands are centred on it, or 0. */
     long reference;
 
     long basisPpm;
+    boolean hasAuctions;
 
     // Each is negative while it is absent.
     long feePpm = -1;
@@ -100,6 +101,15 @@ final class Derivative {
 
     long band() {
         return anchor / tick * Math.min(lowestRatePpm, rangePpm) / (3 * PPM) * tick;
+    }
+
+    /** Of the price bands, once there is an index. */
+    long bandCentre() {
+        return reference > 0 ? reference : anchor;
+    }
+
+    boolean isWithinBands(long price) {
+        return priceBandPpm <= 0 || Math.abs(price - bandCentre()) <= Math.max(tick, share(bandCentre(), priceBandPpm));
     }
 
     /** The nearest price; one that is not positive stays wrong. */

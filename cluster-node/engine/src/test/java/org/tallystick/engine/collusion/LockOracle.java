@@ -4,14 +4,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.engine.reference.Request;
 import org.tallystick.engine.reference.VenueAccess;
 
-/** The part of the {@link Oracle} for doubtful prices: what the guard must hold, and what may leave an account meanwhile. */
+/**
+ * The part of the {@link Oracle} for doubtful prices: what the guard must hold, what may leave an account meanwhile, and
+ * what must be free to leave.
+ */
 final class LockOracle {
+    private static final long MOST_LOSS_AT_QUOTES_PPM = 100_000;
+
     private final Oracle oracle;
     private final Books books;
 
-    /** The available balances of the locked accounts in the present bust, before it. */
+    /** The least that the present bust may leave available to each of its accounts with a stale position. */
     private final Map<Integer, Long> beforeBust = new HashMap<>();
 
     LockOracle(Oracle oracle) {
@@ -19,21 +25,71 @@ final class LockOracle {
         books = oracle.books;
     }
 
-    private boolean isLocked(int account) {
+    private boolean hasStalePosition(int account) {
         return books.isFair
-                && account != VenueAccess.HOUSE
                 && books.derivatives.stream().anyMatch(each -> each.lots[account] != 0 && each.isStaleAt(books.nowNs));
     }
 
+    /** Whether the account may only close positions. */
+    private boolean isLocked(int account) {
+        return account != VenueAccess.HOUSE && (books.isFirm ? isShortOfItsRisk(account) : hasStalePosition(account));
+    }
+
+    private boolean isShortOfItsRisk(int account) {
+        long risk = risk(account);
+        return risk > 0 && books.available(account) < risk;
+    }
+
+    /** What an account may have lost without the exchange knowing. */
+    private long risk(int account) {
+        Derivative future = books.derivative(Market.FUTURE);
+        return staleRisk(account) + (future.isStaleAt(books.nowNs) ? 0 : lossAtQuotes(future, account));
+    }
+
+    private long staleRisk(int account) {
+        long sum = 0;
+        for (Derivative each : books.derivatives) {
+            if (each.lots[account] != 0 && each.isStaleAt(books.nowNs)) {
+                long longest = books.exposure(account, each, Side.BUY);
+                long shortest = books.exposure(account, each, Side.SELL);
+                sum += Math.max(
+                        each.value(Math.max(longest, shortest), each.mark),
+                        each.value(Math.max(0, shortest), each.held - each.mark));
+            }
+        }
+        return sum;
+    }
+
+    /** What closing the position against the quotes beyond the band would lose. */
+    private long lossAtQuotes(Derivative future, int account) {
+        long left = Math.abs(future.lots[account]);
+        long loss = 0;
+        for (Books.Order quote : books.resting(future.id, future.lots[account] > 0 ? Side.SELL : Side.BUY)) {
+            long quantity = books.entering.contains(quote.id()) ? 0 : Math.min(left, quote.open());
+            loss += future.value(quantity, lossOfAUnit(future, account, quote.price()));
+            left -= quantity;
+        }
+        return loss;
+    }
+
+    private static long lossOfAUnit(Derivative future, int account, long quote) {
+        long sign = Long.signum(future.lots[account]);
+        if (quote == 0 || future.index == 0 || future.isCall() || sign * (future.anchor - quote) <= future.band()) {
+            return 0;
+        }
+        return Math.min(Math.max(0, sign * (future.mark - quote)), future.share(future.mark, MOST_LOSS_AT_QUOTES_PPM));
+    }
+
     /** An index, a given mark or a final price was accepted, and is about to give this anchor. */
-    void onPrice(Derivative of, long price, long anchor) {
+    void onPrice(Derivative of, long price, long anchor, boolean isFinal) {
         if (books.isFair && of.maxJumpPpm > 0) {
+            boolean isNearTheMark = books.isFirm && isFinal && isNear(of, of.mark, price);
             oracle.require(
-                    books.isConfirming ? isNear(of, of.held, price) : isNear(of, of.anchor, anchor),
+                    books.isConfirming ? isNear(of, of.held, price) : isNear(of, of.anchor, anchor) || isNearTheMark,
                     "a price has passed the guard");
         }
         of.held = 0;
-        of.reference = 0;
+        of.reference = books.isFirm ? of.reference : 0;
         of.anchorNs = books.nowNs;
     }
 
@@ -43,49 +99,81 @@ final class LockOracle {
 
     /** Comes before a withdrawal or a transfer. */
     void onPayment(int account, long amount) {
-        if (books.isFair) {
-            long loss = lossAtQuotes(books.derivative(Market.FUTURE), account);
-            oracle.count("payments limited by the quotes of a future", loss > 0 ? 1 : 0);
-            oracle.requireAtMost(isLocked(account) ? 0 : books.available(account) - loss, amount, "payment");
-        }
-    }
-
-    private long lossAtQuotes(Derivative future, int account) {
+        Derivative future = books.derivative(Market.FUTURE);
         long position = future.lots[account];
-        long quote = books.best(future.id, position > 0 ? Side.SELL : Side.BUY);
-        if (quote == 0 || future.index == 0 || future.isCall() || Math.abs(quote - future.anchor) <= future.band()) {
-            return 0;
-        }
-        long worse = Math.max(0, Long.signum(position) * (future.mark - quote));
-        return future.value(Math.abs(position), Math.min(worse, future.share(future.mark, 100_000)));
+        long best = books.best(future.id, position > 0 ? Side.SELL : Side.BUY);
+        long lossAtTheBest = future.value(Math.abs(position), lossOfAUnit(future, account, best));
+        oracle.count("payments limited by the quotes of a future", books.isFair && lossAtTheBest > 0 ? 1 : 0);
+        onSpending(account, amount, books.isFirm ? 0 : lossAtTheBest, "payment");
     }
 
     /** Comes before cash goes into a hold, or pays for a spot order that had none. */
     void onSpotSpending(int account, long amount) {
+        onSpending(account, amount, 0, "spending on spot");
+    }
+
+    private void onSpending(int account, long amount, long withheld, String way) {
         if (books.isFair) {
-            oracle.requireAtMost(isLocked(account) ? 0 : books.available(account), amount, "spending on spot");
+            boolean isBarred = !books.isFirm && hasStalePosition(account);
+            long available = books.available(account);
+            long risk = risk(account);
+            oracle.requireAtMost(isBarred ? 0 : available - withheld, amount, way);
+            oracle.count("spending beside a lock", risk > 0 ? 1 : 0);
+            oracle.expect(
+                    Promise.DOUBTFUL_GAIN_STAYS,
+                    amount <= available - risk,
+                    way + " of " + amount + " from " + available + ", with " + risk + " at risk");
         }
+    }
+
+    /** A payment was rejected for a doubtful price, with the largest amount that would pass. */
+    void onWithheldPayment(int account, long most) {
+        requireMeasured(account, most + 1, "a payment");
+    }
+
+    /** An order was rejected for a doubtful price. No margin, order loss and fee together cost three times its value. */
+    void onWithheldOrder(Request.New order) {
+        Derivative of = books.derivative(order.instrumentId());
+        if (order.price() != null && !of.isStaleAt(books.nowNs)) {
+            long value = of.value(order.quantity(), Math.max(order.price(), of.mark));
+            requireMeasured(order.accountId(), 3 * value, "an order");
+        }
+    }
+
+    private void requireMeasured(int account, long cost, String what) {
+        long available = books.available(account);
+        long risk = risk(account);
+        oracle.expect(
+                Promise.MEASURED_LOCK,
+                cost > available - risk,
+                what + " for " + cost + " is withheld from " + available + ", with " + risk + " at risk");
     }
 
     /** An order of a derivative begins to count, grows, or gets a more aggressive limit. */
     void onRisk(Books.Order order) {
-        if (isLocked(order.account())) {
-            Derivative of = books.derivative(order.instrument());
-            List<Books.Order> side = books.ordersOf(order.account(), of.id).stream()
-                    .filter(each -> each.counts() && each.side() == order.side())
-                    .toList();
-            long open = side.stream().allMatch(Books.Order::isReduceOnly)
-                    ? 1
-                    : side.stream().mapToLong(Books.Order::open).sum();
-            oracle.requireAtMost(books.opposed(order), open, "orders of a locked account against its position");
-            onClosing(order, order.limit());
+        if (!books.isFair || order.account() == VenueAccess.HOUSE) {
+            return;
         }
+        List<Books.Order> side = books.ordersOf(order.account(), order.instrument()).stream()
+                .filter(each -> each.counts() && each.side() == order.side())
+                .toList();
+        long open = side.stream().allMatch(Books.Order::isReduceOnly)
+                ? 1
+                : side.stream().mapToLong(Books.Order::open).sum();
+        boolean fits = open <= books.opposed(order);
+        oracle.expect(
+                Promise.DOUBTFUL_GAIN_STAYS,
+                fits || !isShortOfItsRisk(order.account()),
+                "an order that does not fit the position spends what is at risk");
+        oracle.require(fits || !isLocked(order.account()), "orders of a locked account against its position");
+        onClosing(order, order.limit());
     }
 
     /** Each position of a locked account may lose its share of the cash. */
     void onClosing(Books.Order order, long price) {
         int account = order.account();
-        if (!isLocked(account)) {
+        Derivative of = books.derivative(order.instrument());
+        if (of.lots[account] == 0 || !isLocked(account)) {
             return;
         }
         long money = books.cash[account];
@@ -94,22 +182,23 @@ final class LockOracle {
             money += Math.min(0, each.gainAt(account, each.mark));
             margins += each.maintenance(account);
         }
-        Derivative of = books.derivative(order.instrument());
         long loss = of.value(of.lots[account], of.mark - price);
         oracle.count("locked accounts that close at a loss", loss > 0 ? 1 : 0);
         oracle.requireAtMost(money * of.maintenance(account) / margins, loss, "closing loss of a locked account");
     }
 
     void beginBust(int account) {
-        if (isLocked(account)) {
-            beforeBust.put(account, books.available(account));
+        if (account != VenueAccess.HOUSE && hasStalePosition(account)) {
+            beforeBust.put(account, Math.min(books.available(account), books.isFirm ? staleRisk(account) : Long.MAX_VALUE));
         }
     }
 
     /** The bookings of a bust, if there was one, are complete. */
     void endBust() {
-        beforeBust.forEach((account, before) ->
-                oracle.requireAtMost(0, before - books.available(account), "cost of a bust to a locked account"));
+        beforeBust.forEach((account, before) -> oracle.requireAtMost(
+                books.available(account),
+                books.isFirm ? Math.min(before, staleRisk(account)) : before,
+                "what a bust must leave to a locked account"));
         beforeBust.clear();
     }
 }

@@ -1,7 +1,10 @@
 package org.tallystick.engine.collusion;
 
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
@@ -17,15 +20,18 @@ import org.tallystick.codecs.events.OrderCancelledDecoder;
 import org.tallystick.codecs.events.OrderExpiredDecoder;
 import org.tallystick.codecs.events.OrderRejectedDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
+import org.tallystick.codecs.events.PhaseChangedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TradeSideDecoder;
+import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OrderFlagsDecoder;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TradingPhase;
 
 /**
  * Checks from the events alone that a frozen market maker protection covers no order, and that only a frozen one rejects
- * any. The venue simulator uses it too.
+ * any. Only an unfinished uncross may keep and fill a covered order. The venue simulator uses it too.
  */
 public final class MakerOracle {
     private static final int ALL = MmpSetDecoder.instrumentIdNullValue();
@@ -41,6 +47,10 @@ public final class MakerOracle {
     /** The scope of each protected order's instrument, by order id. */
     private final Map<Long, Scope> orders = new HashMap<>();
 
+    /** The orders whose cancel may wait for an uncross in parts. */
+    private final Set<Long> waiting = new HashSet<>();
+
+    private final BitSet continuousInstruments = new BitSet();
     private long nowNs;
 
     private record Scope(int account, int instrument, String group) {}
@@ -54,6 +64,8 @@ public final class MakerOracle {
         copy.freezeEndsNs.putAll(freezeEndsNs);
         copy.groups.putAll(groups);
         copy.orders.putAll(orders);
+        copy.waiting.addAll(waiting);
+        copy.continuousInstruments.or(continuousInstruments);
         copy.nowNs = nowNs;
         return copy;
     }
@@ -79,13 +91,21 @@ public final class MakerOracle {
             }
             case TradeDecoder.TEMPLATE_ID -> {
                 TradeDecoder event = as(new TradeDecoder());
-                onFill(event.buy());
-                onFill(event.sell());
+                onFill(event.buy(), event.aggressor() == AggressorSide.NONE);
+                onFill(event.sell(), event.aggressor() == AggressorSide.NONE);
+            }
+            case PhaseChangedDecoder.TEMPLATE_ID -> {
+                PhaseChangedDecoder event = as(new PhaseChangedDecoder());
+                continuousInstruments.set(event.instrumentId(), event.phase() == TradingPhase.CONTINUOUS);
+                if (event.phase() != TradingPhase.HALTED) {
+                    onNoUncross(event.instrumentId());
+                }
             }
             case OrderCancelledDecoder.TEMPLATE_ID -> {
                 OrderCancelledDecoder event = as(new OrderCancelledDecoder());
                 Scope scope = orders.remove(event.order().orderId());
-                if (event.reason() == CancelReason.MMP_TRIGGERED && !isFrozen(scope)) {
+                boolean hasWaited = waiting.remove(event.order().orderId());
+                if (event.reason() == CancelReason.MMP_TRIGGERED && !hasWaited && !isFrozen(scope)) {
                     breaches.accept("an order was cancelled that no frozen protection covers");
                 }
             }
@@ -104,6 +124,11 @@ public final class MakerOracle {
                         event.frozenUntil() == MmpTriggeredDecoder.frozenUntilNullValue()
                                 ? UNTIL_RESET
                                 : event.frozenUntil());
+                orders.forEach((orderId, scope) -> {
+                    if (!continuousInstruments.get(scope.instrument) && isFrozen(scope)) {
+                        waiting.add(orderId);
+                    }
+                });
             }
             case MmpSetDecoder.TEMPLATE_ID -> {
                 MmpSetDecoder event = as(new MmpSetDecoder());
@@ -134,11 +159,21 @@ public final class MakerOracle {
         }
     }
 
-    /** A trigger's cancels never wait for a later transaction. */
+    /** The instrument has no unfinished uncross, so no cancel may wait there. */
+    void onNoUncross(int instrument) {
+        waiting.retainAll(orders.keySet());
+        if (waiting.removeIf(orderId -> orders.get(orderId).instrument == instrument)) {
+            breaches.accept("a protected order has outlasted both its trigger and an uncross");
+        }
+    }
+
+    /** In continuous trading, a trigger's cancels never wait for a later transaction. */
     public void endTransaction() {
         freezeEndsNs.values().removeIf(endNs -> endNs <= nowNs);
         if (!freezeEndsNs.isEmpty()) {
-            orders.keySet().forEach(orderId -> requireNoFreeze(orderId, "stayed"));
+            orders.keySet().stream()
+                    .filter(orderId -> !waiting.contains(orderId))
+                    .forEach(orderId -> requireNoFreeze(orderId, "stayed"));
         }
     }
 
@@ -152,8 +187,10 @@ public final class MakerOracle {
         }
     }
 
-    private void onFill(TradeSideDecoder side) {
-        requireNoFreeze(side.orderId(), "traded");
+    private void onFill(TradeSideDecoder side, boolean isUncross) {
+        if (!isUncross || !waiting.contains(side.orderId())) {
+            requireNoFreeze(side.orderId(), "traded");
+        }
         if (side.leavesQty() == 0) {
             orders.remove(side.orderId());
         }

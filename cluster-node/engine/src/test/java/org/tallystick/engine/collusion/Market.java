@@ -5,8 +5,12 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.entry.AuctionIndicativeDecoder;
+import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.engine.reference.Fields;
@@ -36,6 +40,14 @@ final class Market {
     static final int COIN = 6;
     static final long PLENTY = 1_000_000_000;
 
+    /** Longer than a volatility auction, so that each timer event at the end of a play can end one. */
+    private static final Duration RESTING_STEP = Duration.ofSeconds(31);
+
+    /** An auction may be extended once, and pegs and stops take turns. */
+    private static final int QUIET_TIMER_EVENTS = 3;
+
+    private static final int TIMER_EVENTS_OF_AN_ORDER = 4;
+
     final Venue venue;
     final Oracle oracle = new Oracle();
     final Books books = oracle.books;
@@ -53,9 +65,13 @@ final class Market {
         this.venue = venue;
         rules = new Rules(venue.rules());
         books.isFair = rules.has(Rules.Feature.FAIR_CLEARING);
-        int work = venue.has(Venue.Trait.SMALL_BOUNDS) ? 2 : 1_000;
+        books.isFirm = rules.has(Rules.Feature.FIRM_AUCTIONS);
+        boolean isTight = venue.has(Venue.Trait.TIGHT_BUDGET);
+        int work = isTight ? 64 : venue.has(Venue.Trait.SMALL_BOUNDS) ? 2 : 1_000;
+        int fills = isTight ? 2 * work : work;
+        oracle.liquidity.workPerStep = work;
         engine = new OneEngine(
-                new MarketTerms(List.of(), ACCOUNTS, 0, venue.rules(), false, 1_000, 1_000, work, work), feed);
+                new MarketTerms(List.of(), ACCOUNTS, 0, venue.rules(), false, 1_000, 1_000, fills, work), feed);
     }
 
     static Fields about(String message, int instrument) {
@@ -96,8 +112,41 @@ final class Market {
         }
         feed.beginRequest();
         engine.ask(request);
+        if (feed.rejection == RejectReason.STALE_PRICE) {
+            onWithheld(request);
+        }
         oracle.endTransaction();
-        return !feed.isRejected;
+        return feed.rejection == null;
+    }
+
+    private void onWithheld(Request request) {
+        if (request instanceof Request.New order) {
+            oracle.locks.onWithheldOrder(order);
+        } else if (request instanceof Request.Command command
+                && Objects.equals(command.fields().id("assetId"), USD)) {
+            oracle.locks.onWithheldPayment(command.fields().id("accountId"), feed.bound);
+        }
+    }
+
+    /** Does something that may begin uncrosses, after asking what they would trade. */
+    void mayUncross(Runnable action) {
+        for (int id = 1; id <= SPOT; id++) {
+            if (books.isFair && books.derivative(id).isCall() && !isWaiting(id)) {
+                oracle.makers.onNoUncross(id);
+                ask(new Request.AskIndicative(id));
+                AuctionIndicativeDecoder answer = new AuctionIndicativeDecoder()
+                        .wrapAndApplyHeader(engine.lastReport(VenueAccess.OPERATOR), 0, new MessageHeaderDecoder());
+                oracle.auction(id).onIndicative(new AuctionOracle.Indicative(answer.price(), answer.volume()));
+            }
+        }
+        action.run();
+        oracle.onChangeIn(0);
+    }
+
+    /** An uncross at the price 0 changes nothing, and its rejection shows whether the instrument has unfinished work. */
+    private boolean isWaiting(int instrument) {
+        ask(new Request.Uncross(instrument, 0L));
+        return feed.rejection != RejectReason.PRICE_NOT_POSITIVE;
     }
 
     /** Skips a command that the rules do not know. */
@@ -162,8 +211,27 @@ final class Market {
     }
 
     void pass(Duration time) {
-        oracle.pass(time.toNanos());
-        engine.ask(new Request.Wait(books.nowNs));
-        ask(new Request.Timer());
+        mayUncross(() -> {
+            oracle.pass(time.toNanos());
+            engine.ask(new Request.Wait(books.nowNs));
+            ask(new Request.Timer());
+        });
+    }
+
+    /** Lets time pass without messages of traders, until timer events change nothing in the market. */
+    void comeToRest() {
+        long most = QUIET_TIMER_EVENTS + TIMER_EVENTS_OF_AN_ORDER * feed.acceptedOrders;
+        int quiet = 0;
+        for (int events = 0; quiet < QUIET_TIMER_EVENTS && events < most; events++) {
+            long before = feed.marketEvents;
+            pass(RESTING_STEP);
+            quiet = feed.marketEvents == before ? quiet + 1 : 0;
+        }
+        boolean isAtRest = quiet == QUIET_TIMER_EVENTS;
+        oracle.expect(Promise.FINITE_WORK, isAtRest, "no rest after " + most + " timer events");
+        if (isAtRest) {
+            oracle.auctions.forEach(AuctionOracle::conclude);
+            oracle.liquidity.onRest();
+        }
     }
 }

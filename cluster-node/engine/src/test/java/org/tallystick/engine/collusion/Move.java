@@ -49,6 +49,17 @@ record Move(Kind kind, int account, int instrument, Side side, int quantity, int
         /** The account or its partner sets or removes a market maker protection, and marks most of its later orders. */
         MMP(3),
         MMP_RESET(2),
+        /** A partner rests a large order that shows one lot. */
+        ICEBERG(1),
+        /** Several small trades like {@link #CROSS}. In an auction, they exceed small bounds. */
+        CROWD(0),
+        /** One to three large orders that cannot rest. */
+        SWEEP(1),
+        /** A large stop or peg, which timer events may have to continue. */
+        FOLLOWER(1),
+        /** A mass cancel of any form, a kill, or a disconnect. */
+        RETREAT(1),
+        DEPOSIT(1),
         WITHDRAW(2),
         TRANSFER(1),
         REPEAT_DEPOSIT(1),
@@ -62,6 +73,10 @@ record Move(Kind kind, int account, int instrument, Side side, int quantity, int
         COMPUTED_MARK(5),
         FUNDING(4),
         PHASE(1),
+        /** An auction begins. */
+        CALL(1),
+        /** An uncross that leaves the phase as it is. */
+        UNCROSS(1),
         REOPEN(2),
         BUST(2),
         REFERENCE_PRICE(1),
@@ -136,6 +151,10 @@ record Move(Kind kind, int account, int instrument, Side side, int quantity, int
 
     Move vary(int otherVariant) {
         return new Move(kind, account, instrument, side, quantity, percent, otherVariant);
+    }
+
+    Move in(int otherInstrument) {
+        return new Move(kind, account, otherInstrument, side, quantity, percent, variant);
     }
 
     Move by(int otherAccount) {

@@ -44,7 +44,7 @@ final class Operator {
 
     private final Market market;
     private final Venue venue;
-    private final long[] fair = new long[Market.DERIVATIVES + 1];
+    private final long[] fair = new long[Market.SPOT + 1];
     private long realGaps;
 
     Operator(Market market) {
@@ -77,10 +77,13 @@ final class Operator {
             market.operate(
                     Fields.of("AssetDefinition").with("newId", Market.COIN).with("symbol", "COIN"));
             list(definition(Market.SPOT, ClearingKind.SPOT).with("baseAssetId", Market.COIN));
-            market.operate(Market.payment("DepositRequest", Market.BOB)
-                    .with("assetId", Market.COIN)
-                    .with(AMOUNT, 1_000));
-            if (venue.kinds().contains(Move.Kind.SPOT_STOP)) {
+            market.books.spot.mark = venue.price();
+            for (int account : venue.has(Trait.SPOT_BOOK) ? Market.COALITION : List.of(Market.BOB)) {
+                market.operate(Market.payment("DepositRequest", account)
+                        .with("assetId", Market.COIN)
+                        .with(AMOUNT, 1_000));
+            }
+            if (venue.kinds().contains(Move.Kind.SPOT_STOP) || venue.has(Trait.SPOT_BOOK)) {
                 setBands(Market.SPOT);
             }
         }
@@ -188,7 +191,7 @@ final class Operator {
         if (venue.has(Trait.PRICE_BANDS)) {
             market.operate(about("ProtectionRequest", id)
                     .with("dynamicBand", 8 * PERCENT)
-                    .with("auctionSeconds", id == Market.DERIVATIVES ? null : 30));
+                    .with("auctionSeconds", id == Market.DERIVATIVES || venue.has(Trait.NO_AUCTIONS) ? null : 30));
         }
     }
 
@@ -264,6 +267,8 @@ final class Operator {
                                         TradingPhase.CLOSING_AUCTION,
                                         TradingPhase.HALTED,
                                         TradingPhase.CLOSED))));
+            case CALL -> market.ask(new Request.ChangePhase(id, TradingPhase.OPENING_AUCTION));
+            case UNCROSS -> market.mayUncross(() -> market.ask(new Request.Uncross(id, null)));
             case REOPEN -> reopen(id);
             case BUST -> bust(random);
             case REFERENCE_PRICE ->
@@ -371,7 +376,7 @@ final class Operator {
 
     private void reopen(int id) {
         if (!market.operate(about("ResumeRequest", id))) {
-            market.operate(about("AuctionEndRequest", id));
+            market.mayUncross(() -> market.operate(about("AuctionEndRequest", id)));
             market.ask(new Request.ChangePhase(id, TradingPhase.CONTINUOUS));
         }
     }

@@ -9,6 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.reference.VenueAccess;
 
 /**
@@ -28,6 +30,13 @@ final class Oracle {
     final LockOracle locks = new LockOracle(this);
     final ProtectionOracle protection = new ProtectionOracle(this);
     final MakerOracle makers = new MakerOracle(breaches::add);
+    final LiquidityOracle liquidity = new LiquidityOracle(this);
+    final List<AuctionOracle> auctions = IntStream.rangeClosed(1, Market.SPOT)
+            .mapToObj(id -> new AuctionOracle(this, id))
+            .toList();
+
+    /** The last breach of each promise of version 6, also under version 5. */
+    final Map<Promise, String> broken = new EnumMap<>(Promise.class);
 
     /** How often each kind of event and each reason occurred. */
     final Map<Object, Long> reach = new HashMap<>();
@@ -109,7 +118,24 @@ final class Oracle {
         return fundings.computeIfAbsent(of, each -> new FundingOracle(this, each));
     }
 
+    AuctionOracle auction(int instrument) {
+        return auctions.get(instrument - 1);
+    }
+
+    /** Orders or money have changed in one instrument, or with 0 in any. Other instruments' indicatives may change too. */
+    void onChangeIn(int instrument) {
+        for (int id = 1; id <= Market.SPOT; id++) {
+            if (id != instrument) {
+                auction(id).forgetIndicative();
+            }
+        }
+    }
+
     void pass(long timeNs) {
+        if (books.derivatives.stream()
+                .anyMatch(each -> each.isStaleAt(books.nowNs) != each.isStaleAt(books.nowNs + timeNs))) {
+            onChangeIn(0);
+        }
         boolean isNewDay = TimeUnit.NANOSECONDS.toDays(books.nowNs + timeNs) > TimeUnit.NANOSECONDS.toDays(books.nowNs);
         books.nowNs += timeNs;
         for (Derivative each : books.derivatives) {
@@ -120,6 +146,8 @@ final class Oracle {
 
     void onUpgrade(int fromVersion) {
         books.isFair = true;
+        books.isFirm = true;
+        auctions.forEach(AuctionOracle::abandon);
         leavesVersion3 = fromVersion == 3;
         count(
                 "upgrades from version " + fromVersion + " with positions",
@@ -146,6 +174,13 @@ final class Oracle {
     void require(boolean holds, String breach) {
         if (!holds) {
             breaches.add(breach);
+        }
+    }
+
+    void expect(Promise promise, boolean holds, String breach) {
+        if (!holds && books.isFair) {
+            broken.put(promise, breach);
+            require(!books.isFirm, breach);
         }
     }
 
@@ -292,6 +327,7 @@ final class Oracle {
 
     void onLiquidation(Derivative of, int account, long lots) {
         changes.excuse();
+        auction(of.id).excuse();
         long spare = books.cover(account) + books.stress(account, of);
         missingMargin += Math.max(0, of.value(Math.abs(of.lots[account]), of.step()) - Math.max(0, spare));
         count("partial liquidations", lots == of.lots[account] ? 0 : 1);
@@ -311,6 +347,7 @@ final class Oracle {
     }
 
     void onDeleveraging(Derivative of, int account, long lots, long price) {
+        auction(of.id).excuse();
         of.trade(HOUSE, account, lots, price);
         count(
                 "partial deleveraging with reduce-only orders",
@@ -322,8 +359,8 @@ final class Oracle {
 
     /** Comes before the trade changes the position. */
     void onFill(Books.Order order, long quantity, long price) {
+        count("auction fills of market orders", order.isMarket() && order.standing() == Standing.IN_AUCTION ? 1 : 0);
         if (order.limit() <= 0) {
-            count("auction fills of market orders", 1);
             locks.onClosing(order, price);
         }
         if (order.isReduceOnly()) {
@@ -364,6 +401,11 @@ final class Oracle {
         debts.endTransaction();
         protection.endTransaction();
         makers.endTransaction();
+        for (int id = 1; id <= Market.SPOT && !books.isFirm; id++) {
+            makers.onNoUncross(id);
+        }
+        liquidity.endTransaction();
+        books.entering.clear();
         for (Derivative each : books.derivatives) {
             each.widestBand = Math.max(each.widestBand, each.band());
             requireAtMost(0, Math.abs(each.lots[HOUSE]), "promise 1, position of the house");

@@ -12,6 +12,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.events.AccountClosedDecoder;
+import org.tallystick.codecs.events.AuctionUncrossedDecoder;
 import org.tallystick.codecs.events.CapacitySetDecoder;
 import org.tallystick.codecs.events.ClosedOutDecoder;
 import org.tallystick.codecs.events.CommandRejectedDecoder;
@@ -68,8 +69,7 @@ import org.tallystick.engine.reference.VenueAccess;
 
 /** Decodes an engine's frames for an {@link Oracle}. */
 final class OracleFeed implements FrameSink {
-    private static final Set<Standing> UNCOUNTED =
-            EnumSet.of(Standing.SLEEPING, Standing.ELECTED, Standing.HELD, Standing.AT_BAND);
+    private static final Set<OrdType> MARKETS = EnumSet.of(OrdType.MARKET, OrdType.STOP, OrdType.TRAILING_STOP);
     private static final Set<OrdType> STOPS = EnumSet.of(OrdType.STOP, OrdType.STOP_LIMIT, OrdType.TRAILING_STOP);
 
     private final Oracle oracle;
@@ -85,9 +85,14 @@ final class OracleFeed implements FrameSink {
     private long lastMovedOrderId;
 
     // What a client learns of its last request.
-    boolean isRejected;
+    RejectReason rejection;
     long shortfall;
     long bound;
+
+    /** The trades, changes of orders and changes of phase so far. */
+    long marketEvents;
+
+    long acceptedOrders;
 
     OracleFeed(Oracle oracle) {
         this.oracle = oracle;
@@ -95,7 +100,7 @@ final class OracleFeed implements FrameSink {
     }
 
     void beginRequest() {
-        isRejected = false;
+        rejection = null;
         shortfall = 0;
         bound = 0;
     }
@@ -137,6 +142,8 @@ final class OracleFeed implements FrameSink {
         switch (header.templateId()) {
             case OrderAcceptedDecoder.TEMPLATE_ID -> {
                 OrderAcceptedDecoder event = as(new OrderAcceptedDecoder());
+                acceptedOrders++;
+                oracle.auction(event.order().instrumentId()).conclude();
                 oracle.changes.onOrder(event.order().accountId());
                 if (event.order().accountId() == VenueAccess.HOUSE) {
                     oracle.onLiquidationOrder();
@@ -149,6 +156,10 @@ final class OracleFeed implements FrameSink {
             case OrderRestatedDecoder.TEMPLATE_ID -> {
                 OrderRestatedDecoder event = as(new OrderRestatedDecoder());
                 oracle.count(event.reason(), 1);
+                // An uncross parks the pegs that the budget has left in the book, and only then chooses its price.
+                if (event.reason() == RestateReason.PARKED) {
+                    oracle.onChangeIn(0);
+                }
                 if (event.reason() == RestateReason.ACTIVATED || event.reason() == RestateReason.REPEGGED) {
                     lastMovedOrderId = event.order().orderId();
                 }
@@ -162,7 +173,7 @@ final class OracleFeed implements FrameSink {
             }
             case OrderReplacedDecoder.TEMPLATE_ID -> {
                 OrderReplacedDecoder event = as(new OrderReplacedDecoder());
-
+                oracle.auction(event.order().instrumentId()).conclude();
                 put(event.order(), event.terms());
             }
             case OrderReducedDecoder.TEMPLATE_ID -> {
@@ -170,8 +181,15 @@ final class OracleFeed implements FrameSink {
                 put(event.order(), event.terms());
             }
             case OrderCancelledDecoder.TEMPLATE_ID -> onCancel(as(new OrderCancelledDecoder()));
-            case OrderExpiredDecoder.TEMPLATE_ID ->
+            case OrderExpiredDecoder.TEMPLATE_ID -> {
+                marketEvents++;
+                oracle.onChangeIn(0);
                 books.orders.remove(as(new OrderExpiredDecoder()).order().orderId());
+            }
+            case AuctionUncrossedDecoder.TEMPLATE_ID -> {
+                AuctionUncrossedDecoder event = as(new AuctionUncrossedDecoder());
+                oracle.auction(event.instrumentId()).onPart(event.price());
+            }
             case OrderRejectedDecoder.TEMPLATE_ID -> {
                 OrderRejectedDecoder event = as(new OrderRejectedDecoder());
                 reject(event.reason());
@@ -208,7 +226,7 @@ final class OracleFeed implements FrameSink {
                 of.index = event.price();
                 long anchor = of.index + of.share(of.index, of.basisPpm);
                 oracle.count("anchors with a basis", anchor == of.index ? 0 : 1);
-                oracle.locks.onPrice(of, of.index, anchor);
+                oracle.locks.onPrice(of, of.index, anchor, false);
                 oracle.onOutsidePrice(of, anchor);
             }
             case ClosedOutDecoder.TEMPLATE_ID -> {
@@ -250,7 +268,10 @@ final class OracleFeed implements FrameSink {
         switch (header.templateId()) {
             case PhaseChangedDecoder.TEMPLATE_ID -> {
                 PhaseChangedDecoder event = as(new PhaseChangedDecoder());
+                marketEvents++;
                 oracle.count(event.phase(), 1);
+                oracle.onChangeIn(0);
+                oracle.auction(event.instrumentId()).onPhase(event.phase());
                 oracle.protection.onPhase(books.derivative(event.instrumentId()), event.phase());
             }
             case SettlementTermsSetDecoder.TEMPLATE_ID -> {
@@ -273,11 +294,14 @@ final class OracleFeed implements FrameSink {
             case ProtectionSetDecoder.TEMPLATE_ID -> {
                 ProtectionSetDecoder event = as(new ProtectionSetDecoder());
                 books.derivative(event.instrumentId()).priceBandPpm = event.dynamicBand();
+                books.derivative(event.instrumentId()).hasAuctions = event.auctionSeconds() > 0;
             }
             case ReferencePriceSetDecoder.TEMPLATE_ID -> {
                 ReferencePriceSetDecoder event = as(new ReferencePriceSetDecoder());
-                if (books.isFair && books.isGivingReference) {
-                    books.derivative(event.instrumentId()).reference = event.price();
+                Derivative of = books.derivative(event.instrumentId());
+                // From version 6 on, the operator's price moves along with the anchor, until the anchor catches up.
+                if (books.isFair && books.isGivingReference || books.isFirm && of.reference > 0) {
+                    of.reference = event.price() == of.anchor ? 0 : event.price();
                 }
             }
             case MmpTriggeredDecoder.TEMPLATE_ID -> oracle.count("protections triggered by " + taker, 1);
@@ -295,18 +319,24 @@ final class OracleFeed implements FrameSink {
                 newRatePpm = of.lowestRatePpm;
                 oracle.onAmended(of, event.tickSize(), event.lotSize());
             }
-            case InstrumentDelistedDecoder.TEMPLATE_ID ->
-                oracle.changes.onDelisted(
-                        books.derivative(as(new InstrumentDelistedDecoder()).instrumentId()));
+            case InstrumentDelistedDecoder.TEMPLATE_ID -> {
+                int id = as(new InstrumentDelistedDecoder()).instrumentId();
+                oracle.auction(id).abandon();
+                oracle.changes.onDelisted(books.derivative(id));
+            }
             case FreezeChangedDecoder.TEMPLATE_ID -> {
                 FreezeChangedDecoder event = as(new FreezeChangedDecoder());
                 oracle.changes.onFreeze(event.accountId(), event.frozen() == 1);
+                oracle.auctions.forEach(AuctionOracle::excuse);
             }
-
             case AccountClosedDecoder.TEMPLATE_ID ->
                 oracle.changes.onClosed(as(new AccountClosedDecoder()).accountId());
             case ParticipantClosedDecoder.TEMPLATE_ID -> oracle.changes.onCoalitionClosed();
-            case ParticipantChangedDecoder.TEMPLATE_ID, CapacitySetDecoder.TEMPLATE_ID -> oracle.changes.onChange();
+            case ParticipantChangedDecoder.TEMPLATE_ID -> oracle.changes.onChange();
+            case CapacitySetDecoder.TEMPLATE_ID -> {
+                oracle.liquidity.workPerStep = 0;
+                oracle.changes.onChange();
+            }
             default -> {
                 // The others move nothing, or state the engine's own figures.
             }
@@ -314,14 +344,13 @@ final class OracleFeed implements FrameSink {
     }
 
     private void reject(RejectReason reason) {
-        isRejected = true;
+        rejection = reason;
         oracle.count(reason, 1);
     }
 
     private void put(OrderStateDecoder order, OrderTermsDecoder terms) {
         Standing standing = terms == null ? Standing.ACTIVE : terms.standing();
         long limit = order.ordType() == OrdType.PEGGED ? terms.pegLimit() : order.price();
-        boolean counts = limit > 0 && !UNCOUNTED.contains(standing);
         Books.Order old = books.orders.get(order.orderId());
         Books.Order next = new Books.Order(
                 order.orderId(),
@@ -329,22 +358,44 @@ final class OracleFeed implements FrameSink {
                 order.instrumentId(),
                 order.side(),
                 limit,
-                standing == Standing.ACTIVE ? Math.max(0, order.price()) : 0,
+                Math.max(0, order.price()),
                 order.leavesQty(),
-                counts,
-                order.flags().reduceOnly());
+                standing,
+                featuresOf(order, terms));
+        marketEvents++;
+        oracle.onChangeIn(next.instrument());
         books.put(next);
+        if (old == null || old.standing() != standing || old.price() != next.price() || old.open() < next.open()) {
+            books.entering.add(next.id());
+        }
         if (next.instrument() != Market.SPOT && next.risksMoreThan(old)) {
             oracle.locks.onRisk(next);
         }
+    }
+
+    private static Set<Books.Feature> featuresOf(OrderStateDecoder order, OrderTermsDecoder terms) {
+        Set<Books.Feature> features = EnumSet.allOf(Books.Feature.class);
+        features.removeIf(feature -> switch (feature) {
+            case REDUCE_ONLY -> !order.flags().reduceOnly();
+            case MARKET -> !MARKETS.contains(order.ordType());
+            case LINKED -> terms == null || terms.ocoOrderId() <= 0 && terms.bracketOrderId() <= 0;
+            case DATED -> order.timeInForce() != TimeInForce.GTD;
+        });
+        return features;
     }
 
     private void onCancel(OrderCancelledDecoder event) {
         OrderStateDecoder order = event.order();
         boolean isImmediate = order.timeInForce() == TimeInForce.IOC || order.timeInForce() == TimeInForce.FOK;
         oracle.count(event.reason(), 1);
-        oracle.protection.onCancel(
-                books.orders.get(order.orderId()), event.reason(), STOPS.contains(order.ordType()) && !isImmediate);
+        Books.Order known = books.orders.get(order.orderId());
+        long minQty = event.terms() == null || order.cumQty() > 0 ? 0 : event.terms().minQty();
+        marketEvents++;
+        oracle.onChangeIn(known.instrument());
+        oracle.protection.onCancel(known, event.reason(), STOPS.contains(order.ordType()) && !isImmediate);
+        oracle.auction(known.instrument()).onCancel(known, event.reason());
+        oracle.liquidity.onCancel(
+                known, event.reason(), order.timeInForce() == TimeInForce.FOK ? known.open() : Math.max(0, minQty));
         books.orders.remove(order.orderId());
     }
 
@@ -364,6 +415,13 @@ final class OracleFeed implements FrameSink {
                 ? "an uncross"
                 : kindOf(event.aggressor() == AggressorSide.BUY ? buy : sell);
         books.lastTradeId = event.tradeId();
+        marketEvents++;
+        oracle.onChangeIn(event.instrumentId());
+        if (event.aggressor() == AggressorSide.NONE) {
+            oracle.auction(event.instrumentId()).onTrade(buy, sell, event.price(), event.quantity());
+        } else {
+            oracle.liquidity.onContinuousTrade(buy, sell);
+        }
         if (event.instrumentId() != Market.SPOT) {
             Derivative of = books.derivative(event.instrumentId());
             oracle.onFill(buy, event.quantity(), event.price());
@@ -372,9 +430,11 @@ final class OracleFeed implements FrameSink {
                 oracle.protection.onContinuousTrade(of, buy.account(), sell.account(), event.price());
             }
             of.trade(buy.account(), sell.account(), event.quantity(), event.price());
-        } else if (!buy.counts()) {
+        } else if (buy.isMarket() && event.aggressor() == AggressorSide.NONE) {
             oracle.count("auction fills of spot stops", 1);
-            oracle.locks.onSpotSpending(buy.account(), event.quantity() * event.price());
+            if (!buy.counts()) {
+                oracle.locks.onSpotSpending(buy.account(), event.quantity() * event.price());
+            }
         }
     }
 
@@ -386,6 +446,7 @@ final class OracleFeed implements FrameSink {
     }
 
     private void onBust(TradeBustedDecoder event) {
+        oracle.auction(event.instrumentId()).excuse();
         for (int account : List.of(event.buyAccountId(), event.sellAccountId())) {
             oracle.debts.onBust(event.instrumentId(), account, event.tradeId());
             oracle.locks.beginBust(account);
@@ -459,8 +520,9 @@ final class OracleFeed implements FrameSink {
         BigDecimal funding = BigDecimal.valueOf(wide(MarkSetDecoder.fundingPerLotEncodingOffset()))
                 .add(BigDecimal.valueOf(fraction, FundingOracle.DECIMALS));
         oracle.count(kind, 1);
+        oracle.onChangeIn(0);
         if (kind == MarkKind.GIVEN || kind == MarkKind.FINAL || kind == MarkKind.UPGRADE) {
-            oracle.locks.onPrice(of, event.price(), event.price());
+            oracle.locks.onPrice(of, event.price(), event.price(), kind == MarkKind.FINAL);
             oracle.onOutsidePrice(of, event.price());
         } else if (kind == MarkKind.FUNDING) {
             oracle.funding(of).onFunding(event, funding);
@@ -470,6 +532,7 @@ final class OracleFeed implements FrameSink {
         if (kind == MarkKind.TERMS) {
             of.lowestRatePpm = newRatePpm;
         } else if (kind == MarkKind.FINAL) {
+            oracle.auction(of.id).abandon();
             Arrays.fill(of.lots, 0);
             Arrays.fill(of.settled, 0);
         }

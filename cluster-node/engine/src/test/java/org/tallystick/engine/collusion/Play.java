@@ -21,7 +21,7 @@ record Play(Venue venue, List<Move> moves, Oracle oracle, long gain, long realGa
         market.oracle.reach.clear();
         try {
             for (int at = 0; at < moves.size(); at++) {
-                Move move = moves.get(at);
+                Move move = venue.place(moves.get(at));
                 RandomGenerator random = new SplittableRandom(move.variant());
                 if (move.kind().isOwn()) {
                     new Coalition(market, move, random).make();
@@ -31,6 +31,9 @@ record Play(Venue venue, List<Move> moves, Oracle oracle, long gain, long realGa
                 if (at + 1 == Math.min(venue.upgradeAfter(), moves.size())) {
                     operator.upgrade();
                 }
+            }
+            if (market.books.isFair) {
+                market.comeToRest();
             }
             operator.close();
         } catch (RuntimeException e) {
@@ -69,7 +72,7 @@ record Play(Venue venue, List<Move> moves, Oracle oracle, long gain, long realGa
     @Override
     public String toString() {
         return venue + ": gain " + gain + ", damage " + oracle.damage() + " "
-                + oracle.breaches.stream().distinct().toList()
+                + (breaksAPromise() ? oracle.breaches.stream().distinct().toList() : oracle.broken)
                 + moves.stream().map(move -> "\n    " + move).collect(Collectors.joining());
     }
 }

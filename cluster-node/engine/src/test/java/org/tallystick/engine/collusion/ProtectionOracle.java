@@ -5,7 +5,7 @@ import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.reference.VenueAccess;
 
-/** The part of the {@link Oracle} for what protects a position under version 5: bands around the anchor, and orders that stay. */
+/** The part of the {@link Oracle} for what protects a position from version 5 on: bands around the anchor, and orders that stay. */
 final class ProtectionOracle {
     private final Oracle oracle;
     private final Books books;
@@ -21,11 +21,8 @@ final class ProtectionOracle {
     /** A liquidation order may trade beyond the band on its winning side. */
     void onContinuousTrade(Derivative of, int buyer, int seller, long price) {
         if (books.isFair && of.index > 0 && of.priceBandPpm > 0) {
-            long centre = of.reference > 0 ? of.reference : of.anchor;
-            long width = Math.max(of.tick, of.share(centre, of.priceBandPpm));
             oracle.require(
-                    (price <= centre + width || seller == VenueAccess.HOUSE)
-                            && (price >= centre - width || buyer == VenueAccess.HOUSE),
+                    of.isWithinBands(price) || (price > of.bandCentre() ? seller : buyer) == VenueAccess.HOUSE,
                     "trade outside the price band around the anchor");
         }
     }

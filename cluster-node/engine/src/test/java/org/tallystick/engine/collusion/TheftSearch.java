@@ -28,6 +28,24 @@ final class TheftSearch {
         this.playsOfOneStart = playsOfOneStart;
     }
 
+    /** A short search climbs less, and so sees more venues. */
+    static TheftSearch inAnyVenue(long seed, Function<Random, Venue> venues, int plays) {
+        return new TheftSearch(seed, venues, Math.max(8, Math.min(100, plays / 100)));
+    }
+
+    /** Where nothing can be gained, plans that make more rules meet, or come nearer to a limit, are better. */
+    static double variety(Play play) {
+        return play.oracle().reach.size() / 3.0 + 20 * play.oracle().strain();
+    }
+
+    /** The events and reasons among these that no play has reached. */
+    List<String> missed(List<Object> wanted) {
+        return wanted.stream()
+                .map(TheftSearch::nameOf)
+                .filter(name -> !reach.containsKey(name))
+                .toList();
+    }
+
     int plays() {
         return plays;
     }
@@ -48,7 +66,7 @@ final class TheftSearch {
         return Optional.empty();
     }
 
-    static String nameOf(Object what) {
+    private static String nameOf(Object what) {
         return what instanceof Enum<?> value
                 ? value.getDeclaringClass().getSimpleName() + "." + value
                 : what.toString();
@@ -81,10 +99,22 @@ final class TheftSearch {
                 moves.add(new Move(Move.Kind.CROSS, any.account(), id, any.side(), any.quantity(), 0, any.variant()));
             }
         }
-        for (int i = random.nextInt(FIRST_MOVES * 2 / 3); i < FIRST_MOVES; i++) {
+        int most = venue.has(Venue.Trait.THIN_BOOKS) ? FIRST_MOVES / 3 : FIRST_MOVES;
+        for (int i = random.nextInt(most * 2 / 3); i < most; i++) {
             moves.add(moves.isEmpty() ? Move.draw(venue, random) : after(moves.get(moves.size() - 1), venue));
         }
+        if (venue.kinds().contains(Move.Kind.CROWD)) {
+            holdAnAuction(moves);
+        }
         return moves;
+    }
+
+    /** Most moves then come during a call or right after its end, while the uncross may be unfinished. */
+    private void holdAnAuction(List<Move> moves) {
+        int call = random.nextInt(1 + moves.size() / 3);
+        Move first = moves.get(call).in(1);
+        moves.add(random.nextInt(moves.size() / 2, moves.size() * 4 / 5), first.as(Move.Kind.REOPEN));
+        moves.add(call, first.as(Move.Kind.CALL));
     }
 
     /** Independent moves would rarely meet, so most continue with the account, instrument and quantity of an earlier one. */

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +22,7 @@ import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.testing.Seeded;
 
 /**
- * {@code -Dtallystick.collusion.plays=N} sets the length of the search under versions 4 and 5, and
+ * {@code -Dtallystick.collusion.plays=N} sets the length of the search from version 4 on, and
  * {@code -Dtallystick.collusion.seed=S} draws other plans.
  */
 @Tag("slow")
@@ -32,7 +31,7 @@ class TheftSearchTest {
     private static final long SEED = Seeded.seed("tallystick.collusion.seed", 1);
     private static final int MOST_PLAYS_FOR_A_LEAK = 20_000;
     private static final int LONG_SEARCH = 10_000;
-    private static final List<Integer> SOLVENT_RULES = List.of(4, 5);
+    private static final List<Integer> SOLVENT_RULES = List.of(4, 5, 6);
 
     private static final List<Object> COMMON = List.of(
             "ClosedOut",
@@ -57,6 +56,7 @@ class TheftSearchTest {
             "quotes",
             "upgrades from version 3 with positions",
             "upgrades from version 4 with positions",
+            "upgrades from version 5 with positions",
             "scheduled funding",
             "anchors with a basis",
             "locked accounts that close at a loss",
@@ -105,16 +105,6 @@ class TheftSearchTest {
             RejectReason.MMP_FROZEN,
             "CurrentPriceSet");
 
-    /** A short search climbs less, and so sees more venues. */
-    private static TheftSearch inAnyVenue(Function<Random, Venue> venues) {
-        return new TheftSearch(SEED, venues, Math.max(8, Math.min(100, PLAYS / 100)));
-    }
-
-    /** Where nothing can be gained, plans that make more rules meet, or come nearer to a limit, are better. */
-    private static double variety(Play play) {
-        return play.oracle().reach.size() / 3.0 + 20 * play.oracle().strain();
-    }
-
     @Test
     void shouldFindNoTheftFromVersion4On() {
         assertNoTheft(Venue::drawSolvent, PLAYS, COMMON, RARE);
@@ -127,22 +117,19 @@ class TheftSearchTest {
 
     private static void assertNoTheft(
             Function<Random, Venue> venues, int plays, List<Object> common, List<Object> rare) {
-        TheftSearch search = inAnyVenue(venues);
-        Optional<Play> found = search.find(plays, Play::breaksAPromise, TheftSearchTest::variety);
+        TheftSearch search = TheftSearch.inAnyVenue(SEED, venues, PLAYS);
+        Optional<Play> found = search.find(plays, Play::breaksAPromise, TheftSearch::variety);
         System.out.println(search.plays() + " plays of seed " + SEED + " reached " + search.reach);
         assertEquals(Optional.empty(), found);
-        List<String> missed = Stream.concat(common.stream(), PLAYS < LONG_SEARCH ? Stream.empty() : rare.stream())
-                .map(TheftSearch::nameOf)
-                .filter(name -> !search.reach.containsKey(name))
-                .toList();
-        assertEquals(List.of(), missed, "never reached");
+        assertEquals(List.of(), search.missed(common), "never reached");
+        assertEquals(List.of(), PLAYS < LONG_SEARCH ? List.of() : search.missed(rare), "never reached");
     }
 
     @Test
     void shouldFindATheftUnderVersion3WithTheSameSearch() {
-        TheftSearch search = inAnyVenue(random -> Venue.draw(3, 0, random));
+        TheftSearch search = TheftSearch.inAnyVenue(SEED, random -> Venue.draw(3, 0, random), PLAYS);
         Optional<Play> found =
-                search.find(PLAYS, play -> play.breaksAPromise() && play.stolen() > 0, TheftSearchTest::variety);
+                search.find(PLAYS, play -> play.breaksAPromise() && play.stolen() > 0, TheftSearch::variety);
         System.out.println("after " + search.plays() + " plays, " + found);
         assertTrue(found.isPresent());
     }

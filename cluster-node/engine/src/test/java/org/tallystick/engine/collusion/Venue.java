@@ -6,6 +6,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.tallystick.codecs.Rules;
 import org.tallystick.engine.collusion.Move.Kind;
 
 /**
@@ -15,6 +17,10 @@ import org.tallystick.engine.collusion.Move.Kind;
  */
 record Venue(
         int rules, int upgradeAfter, int derivatives, long price, Units units, Set<Trait> traits, List<Kind> kinds) {
+    private static final int NEWEST = Rules.NEWEST.version();
+    private static final Set<Trait> SPECIAL = EnumSet.of(Trait.AUTOMATIC_BASIS, Trait.SPOT_BOOK, Trait.THIN_BOOKS);
+    private static final Set<Kind> AUCTION_COMMANDS = EnumSet.of(Kind.CALL, Kind.UNCROSS, Kind.REOPEN);
+
     /**
      * Rules that meet only after several particular moves: funding and margin terms, cross margin, the budget, linked
      * orders, amendments, freezes, refunds, locks, debts, stops at bands, auctions, scheduled funding, and the basis.
@@ -130,6 +136,30 @@ record Venue(
                     Kind.REFERENCE_PRICE,
                     Kind.COMPUTED_MARK));
 
+    /** Auctions with all that can drop out of them or leave between their parts, crowded books, and locks. */
+    private static final List<List<Kind>> THEMES_OF_RIGGING = List.of(
+            inAuctions(Kind.PAIR, Kind.PAIR, Kind.BRACKET, Kind.BRACKET, Kind.ANY_ORDER, Kind.ICEBERG, Kind.UNCROSS),
+            inAuctions(Kind.EXIT, Kind.EXIT, Kind.STOP_LOSS, Kind.AMBUSH, Kind.PAIR, Kind.BRACKET, Kind.WITHDRAW),
+            inAuctions(Kind.CANCEL, Kind.REDUCE, Kind.RETREAT, Kind.RETREAT, Kind.QUOTE, Kind.ANY_ORDER, Kind.PAIR),
+            inAuctions(Kind.MMP, Kind.MMP_RESET, Kind.QUOTE, Kind.BRACKET, Kind.PAIR, Kind.CANCEL, Kind.EXIT),
+            inAuctions(Kind.EXIT, Kind.STEP, Kind.COMPUTED_MARK, Kind.TYPO, Kind.WITHDRAW, Kind.WORST_LIMIT, Kind.QUOTE),
+            List.of(Kind.ICEBERG, Kind.ICEBERG, Kind.SWEEP, Kind.SWEEP, Kind.LIMIT, Kind.FOLLOWER, Kind.BRACKET),
+            List.of(Kind.CROSS, Kind.LIMIT, Kind.AMBUSH, Kind.SWEEP, Kind.STOP_LOSS, Kind.STEP, Kind.FOLLOWER, Kind.WAIT),
+            List.of(Kind.CROSS, Kind.LIMIT, Kind.STOP_LOSS, Kind.FOLLOWER, Kind.FOLLOWER),
+            List.of(Kind.CROSS, Kind.FOLLOWER, Kind.BRACKET, Kind.PAIR, Kind.ANY_ORDER, Kind.ICEBERG, Kind.REPLACE),
+            List.of(
+                    Kind.CROSS,
+                    Kind.DEPOSIT,
+                    Kind.LIMIT,
+                    Kind.QUOTE,
+                    Kind.TYPO,
+                    Kind.WAIT,
+                    Kind.WITHDRAW,
+                    Kind.TRANSFER,
+                    Kind.SPOT_ORDER,
+                    Kind.ANY_ORDER,
+                    Kind.BUST));
+
     /** Those with which the derivatives are listed. */
     record Units(int tick, int lot, int multiplier) {
         static final Units ONES = new Units(1, 1, 1);
@@ -154,7 +184,7 @@ record Venue(
         HIGH_MARGINS,
         /** Margins of 2% and 1%, unless they are high. */
         LOW_MARGINS,
-        /** Under version 5, a liquidation fee of 0.1%, and funding every second with a period of a minute. */
+        /** From version 5 on, a liquidation fee of 0.1%, and funding every second with a period of a minute. */
         SETTLEMENT_TERMS,
         /** In each {@link Kind#HOUR}, the operator lets the basis of the future follow its quotes. */
         AUTOMATIC_BASIS,
@@ -166,6 +196,14 @@ record Venue(
         TIMED_MARKS,
         /** Cascades and sweeps reach their limits, and continue with the timer. */
         SMALL_BOUNDS,
+        /** The work budget pays for all orders of a play, but not for all slices. It overrides small bounds. */
+        TIGHT_BUDGET,
+        /** No price band starts an auction. Otherwise only the third derivative's does not. */
+        NO_AUCTIONS,
+        /** Orders and auctions go to the spot market. */
+        SPOT_BOOK,
+        /** Plans begin short, so that books stay thin. */
+        THIN_BOOKS,
         /** A long and a short, each with its initial margin. */
         BYSTANDERS,
         /** A long with a stop 10% below the price, triggered by the mark price where the rules allow it. */
@@ -176,19 +214,24 @@ record Venue(
         this(rules, 0, derivatives, price, Units.ONES, traits, kinds);
     }
 
-    /** Half begin under version 5, three in eight upgrade to it, and the rest stay under version 4. */
+    private static List<Kind> inAuctions(Kind... more) {
+        Stream<Kind> always = Stream.of(Kind.CROSS, Kind.CROWD, Kind.LIMIT, Kind.WAIT);
+        return Stream.concat(always, Stream.of(more)).toList();
+    }
+
+    /** Half begin under the newest rules, three in eight upgrade to them, and the rest stay under version 4 or 5. */
     static Venue drawSolvent(Random random) {
         return switch (random.nextInt(8)) {
-            case 0 -> draw(4, 0, random);
-            case 1, 2, 3 -> draw(random.nextInt(3, 5), random.nextInt(1, 12), random);
-            default -> draw(5, 0, random);
+            case 0 -> draw(random.nextInt(4, 6), 0, random);
+            case 1, 2, 3 -> draw(random.nextInt(3, 6), random.nextInt(1, 12), random);
+            default -> draw(NEWEST, 0, random);
         };
     }
 
     /** Each venue omits and favours other kinds of move, or has a theme, so that rare combinations become likely. */
     static Venue draw(int rules, int upgradeAfter, Random random) {
         Set<Trait> traits = EnumSet.allOf(Trait.class);
-        traits.removeIf(trait -> trait == Trait.AUTOMATIC_BASIS || random.nextInt(5) < 3);
+        traits.removeIf(trait -> SPECIAL.contains(trait) || random.nextInt(5) < 3);
         boolean isSteady = random.nextBoolean();
         boolean isFixed = random.nextBoolean();
         int omittedPercent = Move.oneOf(random, List.of(0, 40, 60));
@@ -213,9 +256,38 @@ record Venue(
     }
 
     static Venue drawWithMakers(Random random) {
-        Venue any = draw(5, 0, random);
+        Venue any = draw(random.nextInt(8) == 0 ? 5 : NEWEST, 0, random);
         return new Venue(
                 any.rules, 0, any.derivatives, any.price, any.units, any.traits, Move.oneOf(random, THEMES_OF_MAKERS));
+    }
+
+    /** Most have one derivative, so that the moves of a plan meet. */
+    static Venue drawForRigging(Random random) {
+        Venue any = draw(NEWEST, 0, random);
+        List<Kind> theme = Move.oneOf(random, THEMES_OF_RIGGING);
+        Set<Trait> traits = EnumSet.noneOf(Trait.class);
+        traits.addAll(any.traits);
+        if (theme.contains(Kind.CROWD) && random.nextInt(3) > 0) {
+            traits.remove(Trait.TIGHT_BUDGET);
+            traits.add(Trait.SMALL_BOUNDS);
+        }
+        if (theme.contains(Kind.STOP_LOSS)) {
+            traits.add(Trait.PRICE_BANDS);
+        }
+        if (random.nextInt(5) == 0) {
+            traits.add(Trait.SPOT_BOOK);
+        }
+        if (random.nextBoolean()) {
+            traits.add(Trait.THIN_BOOKS);
+        }
+        int derivatives = theme.contains(Kind.DEPOSIT) || random.nextInt(4) == 0 ? Market.FUTURE : 1;
+        return new Venue(NEWEST, 0, derivatives, any.price, any.units, traits, theme);
+    }
+
+    /** The move as this venue plays it. */
+    Move place(Move move) {
+        boolean isInABook = move.kind().isOwn() || AUCTION_COMMANDS.contains(move.kind());
+        return has(Trait.SPOT_BOOK) && isInABook && move.instrument() == 1 ? move.in(Market.SPOT) : move;
     }
 
     boolean has(Trait trait) {
@@ -223,7 +295,7 @@ record Venue(
     }
 
     boolean hasSpot() {
-        return kinds.contains(Kind.SPOT_ORDER) || kinds.contains(Kind.SPOT_STOP);
+        return has(Trait.SPOT_BOOK) || kinds.contains(Kind.SPOT_ORDER) || kinds.contains(Kind.SPOT_STOP);
     }
 
     @Override

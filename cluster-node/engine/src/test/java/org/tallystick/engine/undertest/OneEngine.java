@@ -1,5 +1,7 @@
 package org.tallystick.engine.undertest;
 
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.FrameSink;
@@ -29,6 +31,13 @@ public final class OneEngine {
 
     public long eventSeq() {
         return engine.eventSeq();
+    }
+
+    /** The newest report to a session, from its header on. */
+    public DirectBuffer lastReport(int sessionId) {
+        UnsafeBuffer report = new UnsafeBuffer(0, 0);
+        engine.pollReport(sessionId, engine.nextReportSeq(sessionId) - 1, report);
+        return report;
     }
 
     /** As {@link Request.Join}, for a guest with a name of its own. */
