@@ -7,6 +7,10 @@ import org.tallystick.codecs.events.EventPrefixDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.MmpTriggeredDecoder;
+import org.tallystick.codecs.events.OrderCancelledDecoder;
+import org.tallystick.codecs.events.OrderExpiredDecoder;
+import org.tallystick.codecs.events.OrderRestatedDecoder;
+import org.tallystick.codecs.events.PhaseChangedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.engine.FrameSink;
@@ -37,6 +41,9 @@ final class Load implements FrameSink {
 
     /** The same in the units that the engine reports for fair queuing, which include work without events. */
     long allUnits;
+
+    /** The trades, and the changes of orders and phases. Timed marks and funding are the operator's work, and never end. */
+    long marketEvents;
 
     /** Visits to pegs and trailing stops beyond what the play's events account for. */
     long idleVisits;
@@ -69,6 +76,7 @@ final class Load implements FrameSink {
                 onTrade(trade.wrapAndApplyHeader(frame, at + EventPrefixDecoder.BLOCK_LENGTH, header));
             }
             triggers += templateId == MmpTriggeredDecoder.TEMPLATE_ID ? 1 : 0;
+            marketEvents += isOfTheMarket(templateId) ? 1 : 0;
             events++;
         }
         eventsOfBundle[slot] += events;
@@ -82,6 +90,14 @@ final class Load implements FrameSink {
         if (entryEvents > MOST_OF_AN_ENTRY || allEvents > MOST_OF_A_PLAY) {
             throw new EnoughException();
         }
+    }
+
+    private static boolean isOfTheMarket(int templateId) {
+        return templateId == TradeDecoder.TEMPLATE_ID
+                || templateId == OrderRestatedDecoder.TEMPLATE_ID
+                || templateId == OrderCancelledDecoder.TEMPLATE_ID
+                || templateId == OrderExpiredDecoder.TEMPLATE_ID
+                || templateId == PhaseChangedDecoder.TEMPLATE_ID;
     }
 
     private void onTrade(TradeDecoder made) {

@@ -68,6 +68,13 @@ record Move(Kind kind, int instrument, Side side, int count, long quantity, int 
                 random.nextInt(1 << 12));
     }
 
+    /** One message, mostly for a quantity that no budget pays for lot by lot. */
+    static Move drawLarge(List<Kind> kinds, Random random) {
+        Move any = draw(kinds, random);
+        long quantity = random.nextInt(4) == 0 ? any.quantity : QUANTITIES.get(QUANTITIES.size() - 1);
+        return new Move(any.kind, any.instrument, any.side, 1, quantity, any.offset, any.variant);
+    }
+
     Move in(int other) {
         return new Move(kind, other, side, count, quantity, offset, variant);
     }

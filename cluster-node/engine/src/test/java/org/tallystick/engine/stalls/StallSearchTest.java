@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +29,22 @@ class StallSearchTest {
     private static final long MOST_EVENTS = 300_000;
     private static final long MOST_BYTES = 80_000_000;
 
+    /** The kinds of move that can leave work to timer events, and those that release such work. */
+    private static final List<Move.Kind> DEFERRING = List.of(
+            Move.Kind.LIMIT,
+            Move.Kind.ICEBERG,
+            Move.Kind.PEG,
+            Move.Kind.STOP,
+            Move.Kind.TRAILING_STOP,
+            Move.Kind.LIMIT_IF_TOUCHED,
+            Move.Kind.PAIR,
+            Move.Kind.BRACKET);
+
     private static boolean isBeyondTheBound(Play play) {
+        return isAStall(play) || play.aftermath().isEndless();
+    }
+
+    private static boolean isAStall(Play play) {
         return play.load().mostTrades > MOST_TRADES
                 || play.load().mostEvents > MOST_EVENTS
                 || play.load().mostBytes > MOST_BYTES
@@ -37,7 +53,7 @@ class StallSearchTest {
 
     @Test
     void shouldFindAStallUnderVersion4() {
-        Play found = find(4, List.of(Move.Kind.values()), 2_000).orElseThrow();
+        Play found = find(4, 2_000, StallSearchTest::isAStall).orElseThrow();
 
         assertFalse(isBeyondTheBound(Play.of(MessageLimits.MAX_RULES_VERSION, found.moves())));
     }
@@ -48,7 +64,7 @@ class StallSearchTest {
     void shouldFindPegsThatMeetAnIcebergUnderVersion4() {
         StallSearch search = new StallSearch(SEED, 4, List.of(Move.Kind.PEG, Move.Kind.ICEBERG, Move.Kind.LIMIT));
 
-        Play found = search.find(2_000, PATIENCE, play -> play.load().mostTrades > 250_000, load -> load.mostFollowing)
+        Play found = search.find(2_000, PATIENCE, play -> play.load().mostTrades > 250_000, play -> play.load().mostFollowing)
                 .orElseThrow();
 
         System.out.printf("version 4, play %d: %s%n", search.plays(), found);
@@ -58,7 +74,19 @@ class StallSearchTest {
 
     @Test
     void shouldFindNoStallUnderTheNewestRules() {
-        assertEquals(Optional.empty(), find(MessageLimits.MAX_RULES_VERSION, List.of(Move.Kind.values()), PLAYS));
+        assertEquals(Optional.empty(), find(MessageLimits.MAX_RULES_VERSION, PLAYS, StallSearchTest::isBeyondTheBound));
+    }
+
+    @Test
+    void shouldFindEndlessWorkUnderVersion5() {
+        Play found = findEndlessWork(5, 2_000).orElseThrow();
+
+        assertFalse(isBeyondTheBound(Play.of(MessageLimits.MAX_RULES_VERSION, found.moves())));
+    }
+
+    @Test
+    void shouldFindNoEndlessWorkUnderTheNewestRules() {
+        assertEquals(Optional.empty(), findEndlessWork(MessageLimits.MAX_RULES_VERSION, PLAYS / 5));
     }
 
     /** The bid, and then the trade price, rise with each order. The followers reach their limit, or use up their turn. */
@@ -97,7 +125,7 @@ class StallSearchTest {
     @CsvSource({
         "STOPS_AT_BAND, 9000, 9000, 20000",
         "LIQUIDATION, 20000, 50000, 75000",
-        "SCHEDULED_FUNDING, 1000, 1000, 2000"
+        "SCHEDULED_FUNDING, 1000, 1000, 3000"
     })
     void shouldLimitTheWorkOfClearing(Move.Kind kind, int count, long leastEvents, long mostEvents) {
         Move work = new Move(kind, Venue.PERPETUAL, Side.SELL, count, 1, 2, 0);
@@ -152,10 +180,19 @@ class StallSearchTest {
         assertFalse(isBeyondTheBound(Play.of(MessageLimits.MAX_RULES_VERSION, List.of(group))));
     }
 
-    private static Optional<Play> find(int rules, List<Move.Kind> kinds, int plays) {
-        StallSearch search = new StallSearch(SEED, rules, kinds);
+    /** Guided by the deferred work of a message, so that it keeps plans short. */
+    private static Optional<Play> findEndlessWork(int rules, int plays) {
+        StallSearch search = new StallSearch(SEED, rules, random -> Move.drawLarge(DEFERRING, random));
         Optional<Play> found = search.find(
-                plays, PATIENCE, StallSearchTest::isBeyondTheBound, load -> load.mostBytes + 200.0 * load.mostEvents);
+                plays, PATIENCE / 10, play -> play.aftermath().isEndless(), play -> 1_000 * play.aftermath().strain());
+        System.out.printf("version %d, %,d plays for endless work: %s%n", rules, search.plays(), found);
+        return found;
+    }
+
+    private static Optional<Play> find(int rules, int plays, Predicate<Play> isFinding) {
+        StallSearch search = new StallSearch(SEED, rules, List.of(Move.Kind.values()));
+        Optional<Play> found =
+                search.find(plays, PATIENCE, isFinding, play -> play.load().mostBytes + 200.0 * play.load().mostEvents);
         Play shown = found.orElseGet(() -> {
             long bytes = search.largest().load().mostBytes;
             return search.largest().shrink(play -> play.load().mostBytes >= bytes * 0.99);

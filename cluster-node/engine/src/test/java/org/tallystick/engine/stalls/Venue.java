@@ -44,6 +44,10 @@ final class Venue {
     private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     final Load load = new Load();
+
+    /** The messages that the trader has sent. */
+    long messages;
+
     private final OneEngine engine;
     private final Rules rules;
     private final Map<CapacityKind, Long> raised = new EnumMap<>(CapacityKind.class);
@@ -184,6 +188,7 @@ final class Venue {
     }
 
     void ask(Request request) {
+        messages += request.sessionId() == VenueAccess.TRADER ? 1 : 0;
         engine.ask(request);
         load.endCommand();
     }
@@ -194,7 +199,11 @@ final class Venue {
     }
 
     void timer() {
-        nowNs += TIMER_NS;
+        timer(TIMER_NS);
+    }
+
+    void timer(long afterNs) {
+        nowNs += afterNs;
         engine.ask(new Request.Wait(nowNs));
         load.endEntry();
         engine.ask(new Request.Timer());
