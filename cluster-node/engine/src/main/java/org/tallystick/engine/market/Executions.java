@@ -285,8 +285,7 @@ final class Executions {
                 fillOrdinary(instrument, taker, maker, opposite.bestPrice(), buy);
                 continue;
             }
-            if (orders.hasTerms(maker)
-                    && (expireIfOverdue(maker) || links.keepApart(maker, taker) || !links.followPosition(maker))) {
+            if (orders.hasTerms(maker) && dropsOut(maker, taker)) {
                 continue;
             }
             boolean isSelfTrade = selfTrades.haveOneOwner(taker, maker);
@@ -307,6 +306,13 @@ final class Executions {
             slicesLeft -= afterFill(book, maker);
         }
         return null;
+    }
+
+    /** Ends a resting order that must not trade with the taker. An expiry would also cancel its partner, so the taker's partner never expires here. */
+    private boolean dropsOut(int maker, int taker) {
+        return live.isOverdue(maker) && links.partner(maker) != taker && expireIfOverdue(maker)
+                || links.keepApart(maker, taker)
+                || !links.followPosition(maker);
     }
 
     boolean expireIfOverdue(int order) {

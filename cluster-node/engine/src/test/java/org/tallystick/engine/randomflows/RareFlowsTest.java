@@ -205,6 +205,28 @@ class RareFlowsTest {
         assertEquals(RejectReason.LIMIT_EXCEEDED, ((Event.ChangeRejected) events.get(0)).reason());
     }
 
+    /** Older orders use up the expiries of each transaction, so that the pair's buy is overdue. */
+    @Test
+    void shouldKeepAnAmendedOrderThatMeetsItsOverduePartner() {
+        int link = StatedLink.ONE_CANCELS_OTHER.value();
+        List<Request> requests = new ArrayList<>(List.of(OPEN));
+        for (int i = 0; i < 8; i++) {
+            requests.add(order(2, Side.BUY, OrdType.LIMIT, 1L, DATED));
+        }
+        requests.add(new Request.Linked(List.of(
+                order(1, Side.BUY, OrdType.LIMIT, 9L, DATED.with(StatedTerm.CONTINGENCY_TYPE, link)),
+                order(1, Side.SELL, OrdType.LIMIT, 11L, StatedTerms.NONE.with(StatedTerm.CONTINGENCY_TYPE, link)))));
+        requests.add(new Request.Wait(5));
+        requests.add(new Request.Change(
+                ChangeKind.REPLACE, 1, 1, 1, lastName, null, ++lastName, 9L, null, null, QuantityMeaning.OPEN, null, "", ""));
+
+        List<Event> events = assertAlikeUnderNewestRules(2, requests.toArray(Request[]::new));
+
+        Event.Cancelled last = (Event.Cancelled) events.get(events.size() - 1);
+        assertEquals(List.of(9L, CancelReason.OCO), List.of(last.order().price(), last.reason()));
+        assertEquals(Side.BUY, last.order().side());
+    }
+
     @Test
     void shouldGiveAHeldTrailingLegItsFirstStopPriceByAReplace() {
         StatedTerms link = StatedTerms.NONE.with(StatedTerm.CONTINGENCY_TYPE, StatedLink.ONE_TRIGGERS_OTHER.value());

@@ -302,7 +302,8 @@ final class ReferenceTrading {
                 return CancelReason.FILL_LIMIT;
             }
             met++;
-            if (!market.expireIfOverdue(resting, RareCase.OVERDUE_ORDER_MET)
+            boolean isPartner = market.links.partnerOf(resting) == aggressor;
+            if ((isPartner || !market.expireIfOverdue(resting, RareCase.OVERDUE_ORDER_MET))
                     && !market.links.keepApart(resting, aggressor)
                     && !market.reduceOnly.ends(resting, RareCase.FOLLOWS_BEFORE_FILL)) {
                 meet(aggressor, resting);
