@@ -29,7 +29,7 @@ final class StallBenchCommand extends BenchmarkCommand {
             paramLabel = "NAME",
             split = ",",
             description =
-                    "Some of pegs, iceberg, brackets, triggers, followers, slices, sweep and cancels; default: all.")
+                    "Some of pegs, iceberg, brackets, triggers, followers, slices, sweep, cancels and cascade; default: all.")
     private List<StallSequence> sequences = List.of(StallSequence.values());
 
     @Option(

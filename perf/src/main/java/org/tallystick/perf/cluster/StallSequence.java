@@ -56,13 +56,11 @@ public enum StallSequence {
         }
     },
 
-    /** The heaviest plan of the search for stalls: a bundle of market orders hits an iceberg, and triggers 9,000 more orders. */
+    /** A bundle of market orders hits an iceberg, and triggers 9,000 more orders. */
     TRIGGERS {
         @Override
         void send(Trader trader, String symbol) {
-            // A lower trade price leaves them untriggered.
-            trader.order(symbol).buy(1).limit(PRICE - 1).send();
-            sell(trader, symbol).market().send();
+            tradeBelowTriggers(trader, symbol);
             trader.order(symbol)
                     .buy(100 * LOTS)
                     .limit(PRICE)
@@ -71,12 +69,7 @@ public enum StallSequence {
                     .buy(100 * LOTS)
                     .limit(PRICE / 2)
                     .send();
-            place(trader, QUOTA, () -> sell(trader, symbol).whenAtOrAbove(PRICE).display(1));
-            trader.together(() -> {
-                for (int i = 0; i < BUNDLE; i++) {
-                    sell(trader, symbol).market().send();
-                }
-            });
+            trigger(trader, symbol);
         }
     },
 
@@ -124,6 +117,16 @@ public enum StallSequence {
                 }
             });
         }
+    },
+
+    /** The most events known for one entry of the log: the orders of {@link #TRIGGERS} meet 200,000 bids of one lot. */
+    CASCADE {
+        @Override
+        void send(Trader trader, String symbol) {
+            tradeBelowTriggers(trader, symbol);
+            place(trader, 2 * LOTS, () -> trader.order(symbol).buy(1).limit(PRICE).selfTrade(SelfTradePrevention.NONE));
+            trigger(trader, symbol);
+        }
     };
 
     /** Orders that the trader sends without waiting for a report. */
@@ -144,6 +147,20 @@ public enum StallSequence {
             order.get().send();
         }
         trader.catchUp();
+    }
+
+    private static void tradeBelowTriggers(Trader trader, String symbol) {
+        trader.order(symbol).buy(1).limit(PRICE - 1).send();
+        sell(trader, symbol).market().send();
+    }
+
+    private static void trigger(Trader trader, String symbol) {
+        place(trader, QUOTA, () -> sell(trader, symbol).whenAtOrAbove(PRICE).display(1));
+        trader.together(() -> {
+            for (int i = 0; i < BUNDLE; i++) {
+                sell(trader, symbol).market().send();
+            }
+        });
     }
 
     private static OrderBuilder bracket(Trader trader, String symbol) {
