@@ -91,7 +91,7 @@ final class ClusterUpgradeCommandTest implements ConnectionListener, SessionList
         assertEquals(RejectReason.NONE, enterStop());
         await(() -> cluster.glance().nodes().stream()
                 .allMatch(node ->
-                        node.market().rulesVersion() == 5 && node.market().orders() == 2));
+                        node.market().rulesVersion() == 6 && node.market().orders() == 2));
         cluster.close();
         assertEquals(
                 List.of(),
