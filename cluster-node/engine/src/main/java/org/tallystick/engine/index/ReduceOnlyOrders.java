@@ -130,15 +130,19 @@ public final class ReduceOnlyOrders {
     }
 
     /**
-     * Adds to the quantity that a forecast lets an order's account trade. Returns the sum, or 0 if the account has no
-     * orders here.
+     * Adds to the quantity that a forecast lets an order's account trade. Returns the sum, saturated, or 0 if the account
+     * has no orders here.
      */
     public long foresee(int order, long search, long quantity) {
         Group group = groupOf(order);
         if (group == null) {
             return 0;
         }
-        group.traded = (group.search == search ? group.traded : 0) + quantity;
+        long before = group.search == search ? group.traded : 0;
+        // An account's orders in one auction can add up to more than 63 bits.
+        group.traded = quantity > 0
+                ? Math.min(before, Long.MAX_VALUE - quantity) + quantity
+                : Math.max(before, -Long.MAX_VALUE - quantity) + quantity;
         group.search = search;
         return group.traded;
     }
