@@ -124,7 +124,10 @@ public enum StallSequence {
         @Override
         void send(Trader trader, String symbol) {
             tradeBelowTriggers(trader, symbol);
-            place(trader, 2 * LOTS, () -> trader.order(symbol).buy(1).limit(PRICE).selfTrade(SelfTradePrevention.NONE));
+            place(
+                    trader,
+                    2 * LOTS,
+                    () -> trader.order(symbol).buy(1).limit(PRICE).selfTrade(SelfTradePrevention.NONE));
             trigger(trader, symbol);
         }
     };

@@ -207,6 +207,7 @@ final class Cascades {
                 live.orders().terms().standing(order, Standing.ELECTED);
                 live.rest(instrument, order);
                 events.orderRestated(order, live.orders().leavesQty(order), RestateReason.TRIGGERED);
+                budget.onTriggered(live.participantOf(order));
                 links.elected(order);
             }
             budget.onDue(before);

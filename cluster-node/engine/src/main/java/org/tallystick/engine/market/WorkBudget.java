@@ -33,6 +33,7 @@ public final class WorkBudget {
 
     private boolean isInForce;
     private boolean boundsSlices;
+    private boolean chargesTriggers;
     private long maxFills;
     private long step;
     private long refills;
@@ -48,6 +49,7 @@ public final class WorkBudget {
     private boolean isTimer;
     private long fills;
     private long freeUsed;
+    private long triggers;
     private long uncrossBegin;
     private long fillsBeforeUncross;
     private int payingAccount = NOBODY;
@@ -109,6 +111,7 @@ public final class WorkBudget {
     void follow(Rules rules, boolean isTimerClock) {
         isInForce = isTimerClock && rules.has(Rules.Feature.WORK_BUDGET);
         boundsSlices = isTimerClock && rules.has(Rules.Feature.OPEN_BOOKS);
+        chargesTriggers = boundsSlices;
         refills++;
     }
 
@@ -174,6 +177,7 @@ public final class WorkBudget {
     void endTransaction() {
         fills = 0;
         freeUsed = 0;
+        triggers = 0;
         payingAccount = NOBODY;
     }
 
@@ -377,6 +381,14 @@ public final class WorkBudget {
             shared.turnUnits += units;
         }
         turnOwner = NOBODY;
+    }
+
+    /** Charges a triggered order to its participant's turn, so that no command both triggers and executes thousands of them. */
+    void onTriggered(int participantId) {
+        if (chargesTriggers && !isTimer && ++triggers > FREE_ORDERS) {
+            users.add(participantId + 1);
+            turns.addAndGet(participantId, units(1, 0));
+        }
     }
 
     /** Whether the aggressor is a peg or a stop whose remainder can wait. */

@@ -159,7 +159,13 @@ final class Coalition {
         switch (random.nextInt(5)) {
             case 0 -> market.ask(new Request.MassCancel(VenueAccess.TRADER, owner, null, null, null));
             case 1 -> askAsTrader(massCancel.with("side", move.side()));
-            case 2 -> askAsTrader(ids.isEmpty() ? massCancel : massCancel.with("idKind", OrderIdKind.ORDER_ID).with("ids", ids));
+            case 2 ->
+                askAsTrader(
+                        ids.isEmpty()
+                                ? massCancel
+                                : massCancel
+                                        .with("idKind", OrderIdKind.ORDER_ID)
+                                        .with("ids", ids));
             case 3 ->
                 Stream.of("KillRequest", "ReleaseRequest")
                         .map(message -> Fields.of(message).with("participantId", VenueAccess.TRADER))
@@ -348,7 +354,8 @@ final class Coalition {
 
     private Request bracket(long limit) {
         Side other = Market.opposite(move.side());
-        Request.New entry = order(random.nextBoolean() ? OrdType.LIMIT : oneOf(random, TYPES), move.side(), limit, true);
+        Request.New entry =
+                order(random.nextBoolean() ? OrdType.LIMIT : oneOf(random, TYPES), move.side(), limit, true);
         Short link = random.nextBoolean() ? null : ContingencyType.ONE_REDUCES_OTHER.value();
         return new Request.Linked(List.of(
                 entry.with(entry.terms().with(StatedTerm.CONTINGENCY_TYPE, link)),

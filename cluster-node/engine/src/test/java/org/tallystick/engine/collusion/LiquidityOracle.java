@@ -85,7 +85,9 @@ final class LiquidityOracle {
 
     /** With volatility auctions, the rules leave an order beyond a band to an auction, which some aggressors cannot start. */
     private static boolean isLeftToAnAuction(Derivative of, List<Books.Order> reached) {
-        return of.hasAuctions && !reached.isEmpty() && !of.isWithinBands(reached.get(0).price());
+        return of.hasAuctions
+                && !reached.isEmpty()
+                && !of.isWithinBands(reached.get(0).price());
     }
 
     /** No timer event has work left. */

@@ -189,7 +189,8 @@ final class LockOracle {
 
     void beginBust(int account) {
         if (account != VenueAccess.HOUSE && hasStalePosition(account)) {
-            beforeBust.put(account, Math.min(books.available(account), books.isFirm ? staleRisk(account) : Long.MAX_VALUE));
+            beforeBust.put(
+                    account, Math.min(books.available(account), books.isFirm ? staleRisk(account) : Long.MAX_VALUE));
         }
     }
 

@@ -389,7 +389,8 @@ final class OracleFeed implements FrameSink {
         boolean isImmediate = order.timeInForce() == TimeInForce.IOC || order.timeInForce() == TimeInForce.FOK;
         oracle.count(event.reason(), 1);
         Books.Order known = books.orders.get(order.orderId());
-        long minQty = event.terms() == null || order.cumQty() > 0 ? 0 : event.terms().minQty();
+        long minQty =
+                event.terms() == null || order.cumQty() > 0 ? 0 : event.terms().minQty();
         marketEvents++;
         oracle.onChangeIn(known.instrument());
         oracle.protection.onCancel(known, event.reason(), STOPS.contains(order.ordType()) && !isImmediate);

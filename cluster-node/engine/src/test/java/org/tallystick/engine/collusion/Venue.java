@@ -142,9 +142,18 @@ record Venue(
             inAuctions(Kind.EXIT, Kind.EXIT, Kind.STOP_LOSS, Kind.AMBUSH, Kind.PAIR, Kind.BRACKET, Kind.WITHDRAW),
             inAuctions(Kind.CANCEL, Kind.REDUCE, Kind.RETREAT, Kind.RETREAT, Kind.QUOTE, Kind.ANY_ORDER, Kind.PAIR),
             inAuctions(Kind.MMP, Kind.MMP_RESET, Kind.QUOTE, Kind.BRACKET, Kind.PAIR, Kind.CANCEL, Kind.EXIT),
-            inAuctions(Kind.EXIT, Kind.STEP, Kind.COMPUTED_MARK, Kind.TYPO, Kind.WITHDRAW, Kind.WORST_LIMIT, Kind.QUOTE),
+            inAuctions(
+                    Kind.EXIT, Kind.STEP, Kind.COMPUTED_MARK, Kind.TYPO, Kind.WITHDRAW, Kind.WORST_LIMIT, Kind.QUOTE),
             List.of(Kind.ICEBERG, Kind.ICEBERG, Kind.SWEEP, Kind.SWEEP, Kind.LIMIT, Kind.FOLLOWER, Kind.BRACKET),
-            List.of(Kind.CROSS, Kind.LIMIT, Kind.AMBUSH, Kind.SWEEP, Kind.STOP_LOSS, Kind.STEP, Kind.FOLLOWER, Kind.WAIT),
+            List.of(
+                    Kind.CROSS,
+                    Kind.LIMIT,
+                    Kind.AMBUSH,
+                    Kind.SWEEP,
+                    Kind.STOP_LOSS,
+                    Kind.STEP,
+                    Kind.FOLLOWER,
+                    Kind.WAIT),
             List.of(Kind.CROSS, Kind.LIMIT, Kind.STOP_LOSS, Kind.FOLLOWER, Kind.FOLLOWER),
             List.of(Kind.CROSS, Kind.FOLLOWER, Kind.BRACKET, Kind.PAIR, Kind.ANY_ORDER, Kind.ICEBERG, Kind.REPLACE),
             List.of(

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.CancelReason;
@@ -205,6 +206,27 @@ class RareFlowsTest {
         assertEquals(RejectReason.LIMIT_EXCEEDED, ((Event.ChangeRejected) events.get(0)).reason());
     }
 
+    /** A turn has 120 units. Activating a stop-limit that rests costs 2, and so does each trigger after the 32nd. */
+    @ParameterizedTest
+    @CsvSource({"32,32", "46,46", "47,45", "60,32"})
+    void shouldChargeManyTriggersToTheTurn(int stops, long activated) {
+        List<Request> requests =
+                new ArrayList<>(List.of(OPEN, order(2, Side.SELL, OrdType.LIMIT, 9L, StatedTerms.NONE)));
+        for (int i = 0; i < stops; i++) {
+            requests.add(order(1, Side.BUY, OrdType.STOP_LIMIT, 5L, StatedTerms.NONE.with(StatedTerm.STOP_PRICE, 9)));
+        }
+        requests.add(order(1, Side.BUY, OrdType.LIMIT, 9L, StatedTerms.NONE));
+
+        List<Event> events = assertAlikeUnderNewestRules(60, requests.toArray(Request[]::new));
+
+        assertEquals(
+                activated,
+                events.stream()
+                        .filter(event ->
+                                event instanceof Event.Restated each && each.reason() == RestateReason.ACTIVATED)
+                        .count());
+    }
+
     /** Older orders use up the expiries of each transaction, so that the pair's buy is overdue. */
     @Test
     void shouldKeepAnAmendedOrderThatMeetsItsOverduePartner() {
@@ -218,7 +240,20 @@ class RareFlowsTest {
                 order(1, Side.SELL, OrdType.LIMIT, 11L, StatedTerms.NONE.with(StatedTerm.CONTINGENCY_TYPE, link)))));
         requests.add(new Request.Wait(5));
         requests.add(new Request.Change(
-                ChangeKind.REPLACE, 1, 1, 1, lastName, null, ++lastName, 9L, null, null, QuantityMeaning.OPEN, null, "", ""));
+                ChangeKind.REPLACE,
+                1,
+                1,
+                1,
+                lastName,
+                null,
+                ++lastName,
+                9L,
+                null,
+                null,
+                QuantityMeaning.OPEN,
+                null,
+                "",
+                ""));
 
         List<Event> events = assertAlikeUnderNewestRules(2, requests.toArray(Request[]::new));
 

@@ -29,6 +29,7 @@ final class ReferenceBudget {
     private Integer payer;
 
     private long free;
+    private long triggered;
     private long metInTurn;
 
     // Of the liquidation orders of the present settlement cycle.
@@ -83,6 +84,7 @@ final class ReferenceBudget {
         byTimer = isTimer;
         fills = 0;
         free = 0;
+        triggered = 0;
         payer = null;
         fillsOfTurns.clear();
         if (isTimer) {
@@ -257,6 +259,13 @@ final class ReferenceBudget {
         if (applies()) {
             turns.merge(participantId, units, Long::sum);
             allTurns += units;
+        }
+    }
+
+    void onTriggered(ReferenceOrder stop) {
+        triggered++;
+        if (applies() && market.isFirm() && !byTimer && triggered > 32) {
+            turns.merge(stop.participantId(), 2L, Long::sum);
         }
     }
 

@@ -205,6 +205,7 @@ final class ReferenceSettling {
                 budget.takeDue(() -> {
                     if (!market.expireIfOverdue(stop, RareCase.OVERDUE_ORDER_MET)) {
                         market.move(stop, Standing.ELECTED, RestateReason.TRIGGERED);
+                        budget.onTriggered(stop);
                         market.links.endWith(stop);
                     }
                 });

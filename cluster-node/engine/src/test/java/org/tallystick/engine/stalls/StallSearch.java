@@ -62,7 +62,8 @@ final class StallSearch {
 
         @Override
         public String toString() {
-            return load + "; " + aftermath + moves.stream().map(move -> "\n  " + move).collect(Collectors.joining());
+            return load + "; " + aftermath
+                    + moves.stream().map(move -> "\n  " + move).collect(Collectors.joining());
         }
     }
 
@@ -112,8 +113,7 @@ final class StallSearch {
 
     /** Of two equal entries it prefers the cheaper plan, or counts would drift up to the limits. */
     private static double score(Play play, ToDoubleFunction<Play> size) {
-        return StrictMath.log1p(size.applyAsDouble(play))
-                - 0.002 * StrictMath.log1p(effort(play.moves()) / 100.0);
+        return StrictMath.log1p(size.applyAsDouble(play)) - 0.002 * StrictMath.log1p(effort(play.moves()) / 100.0);
     }
 
     /** About what a plan takes to play, in plain commands. */

@@ -64,7 +64,8 @@ class StallSearchTest {
     void shouldFindPegsThatMeetAnIcebergUnderVersion4() {
         StallSearch search = new StallSearch(SEED, 4, List.of(Move.Kind.PEG, Move.Kind.ICEBERG, Move.Kind.LIMIT));
 
-        Play found = search.find(2_000, PATIENCE, play -> play.load().mostTrades > 250_000, play -> play.load().mostFollowing)
+        Play found = search.find(
+                        2_000, PATIENCE, play -> play.load().mostTrades > 250_000, play -> play.load().mostFollowing)
                 .orElseThrow();
 
         System.out.printf("version 4, play %d: %s%n", search.plays(), found);
@@ -184,7 +185,10 @@ class StallSearchTest {
     private static Optional<Play> findEndlessWork(int rules, int plays) {
         StallSearch search = new StallSearch(SEED, rules, random -> Move.drawLarge(DEFERRING, random));
         Optional<Play> found = search.find(
-                plays, PATIENCE / 10, play -> play.aftermath().isEndless(), play -> 1_000 * play.aftermath().strain());
+                plays,
+                PATIENCE / 10,
+                play -> play.aftermath().isEndless(),
+                play -> 1_000 * play.aftermath().strain());
         System.out.printf("version %d, %,d plays for endless work: %s%n", rules, search.plays(), found);
         return found;
     }
