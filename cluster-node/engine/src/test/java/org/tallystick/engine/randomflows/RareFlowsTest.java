@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -467,6 +468,41 @@ class RareFlowsTest {
                         new Request.Timer()));
 
         assertEquals(CancelReason.MASS_CANCEL, ((Event.Cancelled) events.get(0)).reason());
+    }
+
+    /** The first part leaves 4 of the bid. Each message withdraws the ask, which the uncross does not need. */
+    @ParameterizedTest
+    @CsvSource({"4,0,false", "3,0,true", "0,0,true", "0,2,false"})
+    void shouldRejectOnlyAQuoteThatTakesANeededSideFromAnUncross(long bidQty, int timers, boolean isRejected) {
+        List<Request> requests = new ArrayList<>(List.of(
+                new Request.ChangePhase(1, TradingPhase.OPENING_AUCTION),
+                quote(1_000, 5, 1),
+                limit(2, Side.SELL, 9, 1),
+                limit(2, Side.SELL, 9, 1),
+                new Request.Uncross(1, null)));
+        requests.addAll(Collections.nCopies(timers, new Request.Timer()));
+        requests.add(quote(2_000, bidQty, 0));
+
+        List<Event> events = assertAlike(underNewestRules(2, 1, 10), requests);
+
+        assertEquals(isRejected, events.contains(new Event.Refused(RejectReason.WORK_PENDING)));
+        assertEquals(!isRejected, events.stream().anyMatch(Event.Cancelled.class::isInstance));
+    }
+
+    private static Request quote(long quoteId, long bidQty, long askQty) {
+        Fields sides = Fields.of("quotes")
+                .with("instrumentId", 1)
+                .with("bidPx", 9)
+                .with("bidQty", bidQty)
+                .with("askPx", 20)
+                .with("askQty", askQty);
+        return command(
+                "MassQuote",
+                Fields.of("")
+                        .with("accountId", 1)
+                        .with("quoteId", quoteId)
+                        .with("flags", 0)
+                        .with("quotes", List.of(sides)));
     }
 
     /** The protection triggers after both parts, the second time with no trade left that needs its order. */
