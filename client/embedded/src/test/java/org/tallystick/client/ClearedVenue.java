@@ -147,9 +147,16 @@ final class ClearedVenue implements AutoCloseable {
     }
 
     void upgrade() {
-        venue.exchange.stateRules();
-        client.connection().sendRulesUpgrade(Rules.NEWEST.version());
-        client.await("the upgrade", feed.ledger()::hasSafeguards);
+        upgrade(Rules.NEWEST.version());
+    }
+
+    /** To version 5 or newer. */
+    void upgrade(int version) {
+        if (!isFair) {
+            venue.exchange.stateRules();
+        }
+        client.connection().sendRulesUpgrade(version);
+        client.await("the upgrade", version == 5 ? feed.ledger()::hasSafeguards : feed.ledger()::measuresLocks);
         isFair = true;
     }
 

@@ -132,7 +132,7 @@ class LedgerReplicaTest {
                 "what never happened");
     }
 
-    /** Of five seeds, one has each of the versions 3 to 6, and one is upgraded from 3. */
+    /** Of five seeds, one has each of the versions 3 to 6, and one is upgraded from 3 to 5, and then to 6. */
     private void trade(long seed) {
         Random random = new Random(seed);
         try (ClearedVenue venue = new ClearedVenue(
@@ -149,6 +149,8 @@ class LedgerReplicaTest {
             for (int step = STEPS / 2; step < STEPS; step++) {
                 if (Math.floorMod(seed, 5) == 2 && step == STEPS / 2 + STEPS_A_CHECK) {
                     watcher.liquidations.clear();
+                    venue.upgrade(5);
+                } else if (Math.floorMod(seed, 5) == 2 && step == STEPS - 2 * STEPS_A_CHECK) {
                     venue.upgrade();
                 }
                 step(venue, trading, watcher, "seed " + seed + ", step " + step, step % STEPS_A_CHECK == 0);

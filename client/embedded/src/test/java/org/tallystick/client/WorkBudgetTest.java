@@ -1,7 +1,6 @@
 package org.tallystick.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -19,6 +18,7 @@ import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.client.trading.Trader;
 import org.tallystick.codecs.entry.HashReportDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ClockMode;
@@ -36,9 +36,9 @@ class WorkBudgetTest implements EventHandler {
     private static final int STEP = 100;
     private static final int ALLOWANCE = FILLS + STEP;
     private static final int FREE_UNITS = 64;
-    private static final int UNITS_OF_A_SLICE = 3;
     private static final String ABC = "ABC";
 
+    private final TradeDecoder trade = new TradeDecoder();
     private EmbeddedExchange exchange;
     private MarketSetup market;
     private MarketFeed feed;
@@ -47,6 +47,7 @@ class WorkBudgetTest implements EventHandler {
     private long trades;
     private long allTrades;
     private long mostTrades;
+    private long lastTradeBetweenTraders;
 
     @BeforeEach
     void open() {
@@ -94,38 +95,42 @@ class WorkBudgetTest implements EventHandler {
             trades++;
             allTrades++;
             mostTrades = Math.max(mostTrades, trades);
+            trade.wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+            if (trade.buy().accountId() != trade.sell().accountId()) {
+                lastTradeBetweenTraders = allTrades;
+            }
         }
     }
 
     @Test
     void shouldFillPegsOverSeveralTimerEvents() {
-        List<Long> pegs = pegsAgainstAnIceberg(3, 100);
+        offerSingleLots(eve, 900);
+        List<Long> pegs = pegsAgainstTheOffers(3, 300);
 
         await(() ->
-                allTrades == 300 && pegs.stream().allMatch(id -> eve.dialog(id).isEnded()));
+                allTrades == 900 && pegs.stream().allMatch(id -> eve.dialog(id).isEnded()));
 
-        pegs.forEach(id -> assertEquals(100, eve.dialog(id).filled()));
-        assertEquals(slices(2 * STEP), mostTrades);
+        pegs.forEach(id -> assertEquals(300, eve.dialog(id).filled()));
+        assertEquals(2 * STEP, mostTrades);
         assertReplicaIsRight();
     }
 
     @Test
     void shouldExecuteAStopWhileAnotherTradersPegsWait() {
-        List<Long> pegs = pegsAgainstAnIceberg(60, 100_000);
-        await(() -> allTrades > 0);
+        offerSingleLots(eve, 2_500);
+        long stop = carol.await(carol.place(carol.order(ABC).buy(500).stop(1_000))).id();
+        pegsAgainstTheOffers(4, 500);
 
-        long stop = carol.order(ABC).buy(200).stop(1_000).send();
-        await(() -> carol.dialog(stop).isEnded());
+        await(() -> carol.dialog(stop).isEnded() && allTrades == 2_500);
 
-        assertEquals(200, carol.dialog(stop).filled(), "its remainder has waited, and was not cancelled");
-        assertFalse(eve.dialog(pegs.get(0)).isEnded());
-        eve.await(eve.cancel(eve.cancelWhere()));
+        assertEquals(500, carol.dialog(stop).filled(), "its remainder has waited, and was not cancelled");
+        assertTrue(lastTradeBetweenTraders < 1_500, () -> "the stop ended with trade " + lastTradeBetweenTraders);
         assertReplicaIsRight();
     }
 
     @Test
     void shouldGiveABundleOneAllowance() {
-        carol.await(carol.place(carol.order(ABC).sell(1_000_000).limit(1_000).display(1)));
+        offerSingleLots(carol, 3 * FILLS);
         List<Long> ids = new ArrayList<>();
 
         eve.together(() -> {
@@ -135,21 +140,18 @@ class WorkBudgetTest implements EventHandler {
         });
         await(() -> ids.stream().allMatch(id -> eve.dialog(id).isEnded()));
 
-        assertEquals(slices(ALLOWANCE + FREE_UNITS), eve.dialog(ids.get(0)).filled());
+        assertEquals(FILLS, eve.dialog(ids.get(0)).filled());
         for (long id : ids.subList(1, ids.size())) {
             assertEquals(CancelReason.FILL_LIMIT, eve.dialog(id).cancelReason());
-            assertTrue(eve.dialog(id).filled() >= slices(FREE_UNITS), "the free units of a command");
-            assertTrue(eve.dialog(id).filled() < slices(ALLOWANCE) / 2);
+            assertTrue(eve.dialog(id).filled() >= FREE_UNITS, "the free units of a command");
+            assertTrue(eve.dialog(id).filled() < ALLOWANCE / 2);
         }
     }
 
     @Test
     void shouldEndALargeUncrossInParts() {
         market.phase(ABC, TradingPhase.OPENING_AUCTION);
-        for (int i = 0; i < 5 * FILLS / 2; i++) {
-            eve.order(ABC).sell(1).limit(1_000).send();
-        }
-        eve.catchUp();
+        offerSingleLots(eve, 5 * FILLS / 2);
         long buy = carol.await(carol.place(carol.order(ABC).buy(5 * FILLS / 2).limit(1_000)))
                 .id();
 
@@ -161,13 +163,14 @@ class WorkBudgetTest implements EventHandler {
         assertReplicaIsRight();
     }
 
-    /** The fills against an iceberg that begin within so many units. */
-    private static long slices(int units) {
-        return (units + UNITS_OF_A_SLICE - 1) / UNITS_OF_A_SLICE;
+    private static void offerSingleLots(Trader trader, int count) {
+        for (int i = 0; i < count; i++) {
+            trader.order(ABC).sell(1).limit(1_000).send();
+        }
+        trader.catchUp();
     }
 
-    private List<Long> pegsAgainstAnIceberg(int count, long lots) {
-        eve.order(ABC).sell(count * lots).limit(1_000).display(1).send();
+    private List<Long> pegsAgainstTheOffers(int count, long lots) {
         List<Long> pegs = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             OrderBuilder peg = eve.order(ABC).buy(lots).pegged(PegType.BID, 1).limit(1_000);
