@@ -118,7 +118,8 @@ class WorkBudgetTest implements EventHandler {
     @Test
     void shouldExecuteAStopWhileAnotherTradersPegsWait() {
         offerSingleLots(eve, 2_500);
-        long stop = carol.await(carol.place(carol.order(ABC).buy(500).stop(1_000))).id();
+        long stop =
+                carol.await(carol.place(carol.order(ABC).buy(500).stop(1_000))).id();
         pegsAgainstTheOffers(4, 500);
 
         await(() -> carol.dialog(stop).isEnded() && allTrades == 2_500);

@@ -11,6 +11,7 @@ import org.agrona.sbe.MessageEncoderFlyweight;
 import org.tallystick.client.FrameReader;
 import org.tallystick.client.market.ReaderState;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.AccountDefinitionEncoder;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.EstablishEncoder;
@@ -60,7 +61,7 @@ final class ExampleExchange implements EgressSink {
     private int sessionId;
 
     ExampleExchange(int rulesVersion, VerifyingKey alice) {
-        schemaVersion = rulesVersion - 1;
+        schemaVersion = new Rules(rulesVersion).schemaVersion();
         market.onPacket(packet -> {
             packets.add(new byte[packet.capacity()]);
             packet.getBytes(0, packets.get(packets.size() - 1));
