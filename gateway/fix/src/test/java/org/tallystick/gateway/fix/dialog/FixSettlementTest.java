@@ -111,6 +111,8 @@ class FixSettlementTest extends FixDialogs {
                 flat);
 
         index(101);
+        other.expect("35=X|279=1|269=6|270=101|58=nextFundingRate=0 nextFundingTime=*");
+        mark(100);
         String discount = field(other.expect("35=X|279=1|269=6|270=100|58=nextFundingRate=-0.0*"), 58);
         assertEquals(discount, field(other.send("V", request + "262=b|263=0").expect("35=W|269=6"), 58));
 
@@ -175,6 +177,7 @@ class FixSettlementTest extends FixDialogs {
 
         venue.setUp(market -> market.uncross(symbol));
 
+        firm.expect("150=D|11=close|44=99|58=ACTIVATED*");
         firm.expect("150=F|11=close|39=2|32=5|31=99");
     }
 }
