@@ -28,6 +28,8 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.client.trading.Trader;
+import org.tallystick.client.trading.TraderConfig;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ExitCodes;
@@ -345,8 +347,16 @@ final class TradingCommandsTest {
 
     @Test
     void shouldTellMoreFillsThanASessionKeeps() {
-        seat.type("instrument add SWEEP", "sell 3000 SWEEP at 2 display 1 --as BOB", "buy 3000 SWEEP at 2")
-                .says("and 2980 more", "filled at 2.00 on average");
+        seat.type("instrument add SWEEP").done();
+        try (RemoteExchange exchange = RemoteExchange.at(seat.cluster).open();
+                Trader bob = Trader.connect(exchange, TraderConfig.of("BOB", "sweep"))) {
+            for (int i = 0; i < 3000; i++) {
+                bob.await(() -> bob.pendingRequests() < 100);
+                bob.order("SWEEP").sell(1).limit(200).send();
+            }
+            bob.catchUp();
+            seat.type("buy 3000 SWEEP at 2").says("and 2980 more", "filled at 2.00 on average");
+        }
     }
 
     @Test

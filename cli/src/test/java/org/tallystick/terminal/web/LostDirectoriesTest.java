@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -77,7 +78,7 @@ final class LostDirectoriesTest {
         alice = web.bearing(tally("gateway token new ALICE").done().strip());
         bob = web.bearing(tally("gateway token new BOB").done().strip());
         startGateway("");
-        IntStream.range(0, SWEEPS).forEach(sweep -> buy(FILLS_A_SWEEP));
+        IntStream.range(0, SWEEPS).forEach(sweep -> sweep());
         answers = answers();
         statement = tally(STATEMENT).done();
         kill(gateway);
@@ -244,6 +245,13 @@ final class LostDirectoriesTest {
     private int proofOfFirstFill() {
         return alice.text("GET", "/fills/" + answers.get(0).at("/fills/0/seq") + "/proof?side=sell")
                 .statusCode();
+    }
+
+    /** Small orders get every slice of the iceberg. */
+    private void sweep() {
+        String buy = "{'op':'makeOrder','assetID':'ABC','side':'buy','type':'limit','limit':10,'qty':20}";
+        String orders = String.join(",", Collections.nCopies(FILLS_A_SWEEP / 20, buy));
+        bob.post("/orders/batch", "{'requests':[" + orders + "]}").ok();
     }
 
     private JsonNode buy(int quantity) {

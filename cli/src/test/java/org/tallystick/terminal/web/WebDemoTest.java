@@ -1,6 +1,7 @@
 package org.tallystick.terminal.web;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -110,8 +112,7 @@ class WebDemoTest {
                             curl.group(2),
                             "{'side':'buy','type':'limit','qty':15000,'limit':" + aboveTheCrowd + ",'displayQty':1}")
                     .ok();
-            visitor.send(
-                    "POST", curl.group(2), curl.group(3).replace("buy", "sell").replace(":10,", ":8000,"));
+            sellUntilItSpeaks(visitor, curl.group(2), curl.group(3).replace("buy", "sell").replace(":10,", ":100,"));
             assertTrue(next().contains("starts over"));
             String again = next();
             assertTrue(again.contains(curl.group()));
@@ -121,6 +122,15 @@ class WebDemoTest {
         } finally {
             demo.stop();
             assertEquals(0, run.get(1, TimeUnit.MINUTES));
+        }
+    }
+
+    /** The demo announces its restart before it drops the connection. */
+    private void sellUntilItSpeaks(WebClient visitor, String path, String order) {
+        try {
+            Polling.await(() -> !said.isEmpty(), () -> visitor.send("POST", path, order));
+        } catch (CompletionException dropped) {
+            assertFalse(said.isEmpty(), dropped::toString);
         }
     }
 

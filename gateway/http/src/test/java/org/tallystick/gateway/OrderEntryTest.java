@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -73,8 +74,11 @@ class OrderEntryTest {
 
     @Test
     void shouldAnswerWithMoreFillsThanTheRingOfReportsHolds() {
-        bob.post(make, "{'side':'sell','type':'limit','qty':20000,'limit':10,'displayQty':10}")
-                .ok();
+        String offer = "{'op':'makeOrder','assetID':'T" + assets + "','side':'sell','type':'limit','qty':10,'limit':10}";
+        for (int i = 0; i < 40; i++) {
+            bob.post("/orders/batch", "{'requests':[" + String.join(",", Collections.nCopies(50, offer)) + "]}")
+                    .ok();
+        }
         assertEquals(
                 2000,
                 alice.post(make, "{'side':'buy','type':'market','qty':20000,'clientOrderID':'sweep'}")

@@ -65,8 +65,8 @@ final class FairClearingTest extends MoneyFixture {
         assertTrue(rate.json().get("message").asText().matches(".*rate.* 0\\.05.*"), rate::toString);
         assertEquals("409 PRICE_JUMP price 90", refusal(command("delist", "{'price':1}"), "bound"));
         assertEquals("1 FINAL", anybody.get(asset).text("heldPrice", "heldKind"));
-        String locked = refusal(operator.post(WITHDRAW, money(annName, 1)), "message");
-        assertTrue(locked.matches("409 STALE_PRICE.*collateral cannot leave.*"), locked);
+        String locked = refusal(operator.post(WITHDRAW, money(annName, 900)), "message");
+        assertTrue(locked.matches("409 STALE_PRICE.*may have lost cannot leave.*"), locked);
         assertEquals("DEPOSIT 1000.00", statement());
     }
 
