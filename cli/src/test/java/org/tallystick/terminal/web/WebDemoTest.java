@@ -112,7 +112,8 @@ class WebDemoTest {
                             curl.group(2),
                             "{'side':'buy','type':'limit','qty':15000,'limit':" + aboveTheCrowd + ",'displayQty':1}")
                     .ok();
-            sellUntilItSpeaks(visitor, curl.group(2), curl.group(3).replace("buy", "sell").replace(":10,", ":100,"));
+            sellUntilItSpeaks(
+                    visitor, curl.group(2), curl.group(3).replace("buy", "sell").replace(":10,", ":100,"));
             assertTrue(next().contains("starts over"));
             String again = next();
             assertTrue(again.contains(curl.group()));
@@ -128,7 +129,7 @@ class WebDemoTest {
     /** The demo announces its restart before it drops the connection. */
     private void sellUntilItSpeaks(WebClient visitor, String path, String order) {
         try {
-            Polling.await(() -> !said.isEmpty(), () -> visitor.send("POST", path, order));
+            Polling.await(() -> !said.isEmpty(), () -> visitor.post(path, order));
         } catch (CompletionException dropped) {
             assertFalse(said.isEmpty(), dropped::toString);
         }

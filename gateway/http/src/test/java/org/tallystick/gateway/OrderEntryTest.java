@@ -74,7 +74,8 @@ class OrderEntryTest {
 
     @Test
     void shouldAnswerWithMoreFillsThanTheRingOfReportsHolds() {
-        String offer = "{'op':'makeOrder','assetID':'T" + assets + "','side':'sell','type':'limit','qty':10,'limit':10}";
+        String offer =
+                "{'op':'makeOrder','assetID':'T" + assets + "','side':'sell','type':'limit','qty':10,'limit':10}";
         for (int i = 0; i < 40; i++) {
             bob.post("/orders/batch", "{'requests':[" + String.join(",", Collections.nCopies(50, offer)) + "]}")
                     .ok();

@@ -159,9 +159,11 @@ final class UnfundedOrders {
 
     /** Leaves out the orders that cannot pay a price, which may be {@link Instrument#NO_PRICE}. Returns whether there were any more. */
     boolean leaveOut(long price) {
+        if (entries.isEmpty()) {
+            return false;
+        }
         boolean hasChanged = false;
-        for (int i = 0; i < entries.size(); i++) {
-            Entry entry = entries.get(i);
+        for (Entry entry : entries) {
             hasChanged |= !entry.isLeftOut && !entry.canPay(price);
             entry.isLeftOut |= !entry.canPay(price);
         }

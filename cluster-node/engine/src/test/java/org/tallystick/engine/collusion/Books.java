@@ -58,7 +58,8 @@ final class Books {
         /** A market order, or a stop that executes as one. */
         MARKET,
         LINKED,
-        DATED
+        DATED,
+        PEGGED
     }
 
     /** A peg's price differs from its limit. Neither is positive if it is absent. */
@@ -93,6 +94,10 @@ final class Books {
 
         boolean isLinked() {
             return features.contains(Feature.LINKED);
+        }
+
+        boolean isPegged() {
+            return features.contains(Feature.PEGGED);
         }
 
         boolean isDated() {

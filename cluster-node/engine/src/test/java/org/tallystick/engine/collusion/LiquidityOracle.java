@@ -72,7 +72,9 @@ final class LiquidityOracle {
         if (isBandUnknown || maySelfTrade || !of.isContinuous() || isLeftToAnAuction(of, reached)) {
             return;
         }
+        // Pegs that move leave the book together, before the first of their events.
         long firm = reached.stream()
+                .filter(each -> !(each.isPegged() && taker.isPegged()))
                 .filter(each -> !each.isReduceOnly() && !each.isLinked() && !each.isDated())
                 .filter(each -> of.isWithinBands(each.price()) && !books.entering.contains(each.id()))
                 .mapToLong(Books.Order::open)

@@ -380,6 +380,7 @@ final class OracleFeed implements FrameSink {
             case MARKET -> !MARKETS.contains(order.ordType());
             case LINKED -> terms == null || terms.ocoOrderId() <= 0 && terms.bracketOrderId() <= 0;
             case DATED -> order.timeInForce() != TimeInForce.GTD;
+            case PEGGED -> order.ordType() != OrdType.PEGGED;
         });
         return features;
     }

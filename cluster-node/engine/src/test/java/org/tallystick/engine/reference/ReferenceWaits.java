@@ -31,13 +31,11 @@ final class ReferenceWaits {
         if (!market.isFirm() || price == null || !book.tradesAt(price)) {
             return false;
         }
-        if (canTrade(order)) {
-            return true;
-        }
-        return market.noteIf(
-                Stream.of(market.links.partnerOf(order), market.links.entryOf(order))
-                        .anyMatch(other -> other != null && canTrade(other)),
-                RareCase.NEEDED_FOR_LINK);
+        return canTrade(order)
+                || market.noteIf(
+                        Stream.of(market.links.partnerOf(order), market.links.entryOf(order))
+                                .anyMatch(other -> other != null && canTrade(other)),
+                        RareCase.NEEDED_FOR_LINK);
     }
 
     private boolean canTrade(ReferenceOrder order) {
