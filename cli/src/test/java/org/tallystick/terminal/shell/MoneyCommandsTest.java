@@ -496,7 +496,8 @@ final class MoneyCommandsTest {
                             "buy 2 FIG at 100 --as FAY")
                     .done();
             seat.type(end).fails(FAILED, "90", "tally " + end + " --confirm");
-            seat.type("money withdraw EUR FAY 1").fails(FAILED, "0.00 EUR", "tally instrument list");
+            String most = end.startsWith("money") ? "780.00 EUR" : "740.00 EUR";
+            seat.type("money withdraw EUR FAY 800").fails(FAILED, most, "tally instrument list");
             seat.type("money index FIG 100", end + " --confirm").done();
         }
         seat.type("instrument show FIG").fails(FAILED, "no instrument");
