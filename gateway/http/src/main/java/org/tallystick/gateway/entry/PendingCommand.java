@@ -29,7 +29,7 @@ final class PendingCommand {
      * @param reason      why it was refused, or {@code NONE}; of a repetition, why the first was
      * @param number      of a list, the newest event; of a repetition, the first's first event; of a mass cancel, its orders
      * @param isRepeated  whether its key was known, so that nothing was done
-     * @param outcome     all its reports
+     * @param outcome     all its reports, or null from a {@link DirectLink}
      */
     record Receipt(long logPosition, RejectReason reason, long number, boolean isRepeated, RequestOutcome outcome) {
         /** {@return this, unless it is a refusal} */
@@ -42,7 +42,7 @@ final class PendingCommand {
 
         /** Whether a cancel or a reduce waits for an uncross in parts. The original of a repetition then had no event. */
         boolean waitsForUncross() {
-            ExecutionReportDecoder first = outcome.first(ExecutionReportDecoder::new);
+            ExecutionReportDecoder first = outcome == null ? null : outcome.first(ExecutionReportDecoder::new);
             return isRepeated
                     ? reason == RejectReason.NONE && number < 0
                     : first != null && first.execType() == ExecType.ORDER_STATUS;
