@@ -8,12 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.types.ChangeKind;
+import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.engine.reference.Request;
 import org.tallystick.engine.reference.VenueAccess;
 import org.tallystick.engine.stalls.StallSearch.Play;
 import org.tallystick.testing.Seeded;
@@ -136,6 +141,47 @@ class StallSearchTest {
 
         assertTrue(play.load().mostEvents >= leastEvents && play.load().mostEvents <= mostEvents, play::toString);
         assertFalse(isBeyondTheBound(play), play::toString);
+    }
+
+    /** Every cancel comes between the two parts of the uncross. Half of them find their order filled. */
+    @Test
+    void shouldFinishALargeUncrossBeforeTheCancelsThatWaitForIt() {
+        int bids = 220_000;
+        Venue venue = new Venue(MessageLimits.MAX_RULES_VERSION);
+        Trader.play(venue, new Move(Move.Kind.LIMIT, Venue.PLAIN, Side.BUY, bids, 1, 0, 0));
+        long[] names = IntStream.range(0, bids).mapToLong(venue::earlierId).toArray();
+        venue.ask(new Request.ChangePhase(Venue.PLAIN, TradingPhase.OPENING_AUCTION));
+        venue.place(1, Venue.PLAIN, Side.SELL, bids / 2, Venue.PRICE);
+        long before = venue.load.marketEvents;
+
+        venue.ask(new Request.Uncross(Venue.PLAIN, null));
+        for (long name : names) {
+            venue.ask(cancelOf(name));
+        }
+        assertEquals(MOST_TRADES, venue.load.marketEvents - before, "no order has left");
+        Aftermath aftermath = new Aftermath();
+        aftermath.await(venue);
+
+        assertEquals(bids, venue.load.marketEvents - before, "a trade or a cancel for each bid");
+        assertFalse(isBeyondTheBound(new Play(MessageLimits.MAX_RULES_VERSION, List.of(), venue.load, aftermath)));
+    }
+
+    private static Request cancelOf(long clOrdId) {
+        return new Request.Change(
+                ChangeKind.CANCEL,
+                VenueAccess.TRADER,
+                2,
+                Venue.PLAIN,
+                clOrdId,
+                null,
+                null,
+                null,
+                null,
+                null,
+                QuantityMeaning.OPEN,
+                null,
+                "",
+                "");
     }
 
     /** A bracket in the spot market ends with three cancels and the release of its hold. */
