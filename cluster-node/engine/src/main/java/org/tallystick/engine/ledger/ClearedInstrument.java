@@ -77,6 +77,10 @@ public final class ClearedInstrument {
     private final Prices prices = new Prices();
     private final ExactNumber scratch = new ExactNumber();
     private final ExactNumber other = new ExactNumber();
+
+    /** By side, the order losses of all accounts. */
+    private final ExactNumber[] orderLosses = {new ExactNumber(), new ExactNumber()};
+
     private final CycleSchedule schedule;
     private final Funding funding;
     private final EngineClock clock;
@@ -239,6 +243,11 @@ public final class ClearedInstrument {
         if (hadAny != ordersThroughMark > 0 && !isPerpetual()) {
             quote.doubtfulPrices.onOrdersThroughMark(this, !hadAny);
         }
+    }
+
+    /** The running sum of the order losses of one side. Side 0 has the buys. */
+    ExactNumber orderLosses(int side) {
+        return orderLosses[side];
     }
 
     /** 1 if an account is long, -1 if it is short, else 0. */
@@ -506,6 +515,8 @@ public final class ClearedInstrument {
         funding.accrue();
         prices.mark = ticks;
         countThroughMark(-ordersThroughMark);
+        orderLosses[0].set(0);
+        orderLosses[1].set(0);
         findStep();
         prices.lastCycleNs = isScheduledFunding ? prices.lastCycleNs : clock.nowNs;
         scheduleMark();

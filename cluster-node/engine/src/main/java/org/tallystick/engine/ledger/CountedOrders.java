@@ -132,7 +132,9 @@ public final class CountedOrders {
         // Most orders are behind the mark price, and lose only if it moves against them.
         if (through > 0) {
             instrument.countThroughMark(Long.signum(lots));
-            positions.addOrderLoss(position, instrument.contract().value(scratch.set(lots), through));
+            ExactNumber loss = instrument.contract().value(scratch.set(lots), through);
+            instrument.orderLosses(orders.sideIndex(order)).add(loss);
+            positions.addOrderLoss(position, loss);
             addStress(instrument, position, -against, scratch.set(through - instrument.step()), lots);
         }
     }

@@ -11,12 +11,13 @@ import org.tallystick.engine.request.EngineClock;
 
 /** The derivatives of one asset whose mark price may be wrong, and the collateral that this locks. It is not part of the state. */
 final class DoubtfulPrices {
-    /** The price levels that value one position. Every order of its account may ask, so the walk must be short. */
+    /** The price levels that count with their size. Every order of an account may ask, so the walk must be short. */
     private static final int MOST_LEVELS = 256;
 
     private final EngineClock clock;
     private final List<ClearedInstrument> derivatives = new ArrayList<>();
     private final ExactNumber loss = new ExactNumber();
+    private final ExactNumber lossOfOne = new ExactNumber();
     private final ExactNumber scratch = new ExactNumber();
     private final ExactNumber other = new ExactNumber();
 
@@ -123,7 +124,7 @@ final class DoubtfulPrices {
         for (int i = quotedThroughMark.size() - 1; i >= 0; i--) {
             ClearedInstrument each = quotedThroughMark.get(i);
             if (!each.guard().isStale()) {
-                addLossAtQuotes(each, accountId, true);
+                loss.add(findLossAtQuotes(each, accountId, MOST_LEVELS));
             }
         }
         return loss.saturated();
@@ -133,37 +134,42 @@ final class DoubtfulPrices {
     long lossAtBestQuotes(int accountId) {
         loss.set(0);
         for (int i = quotedThroughMark.size() - 1; i >= 0; i--) {
-            addLossAtQuotes(quotedThroughMark.get(i), accountId, false);
+            loss.add(findLossAtQuotes(quotedThroughMark.get(i), accountId, 0));
         }
         return loss.saturated();
     }
 
-    /** A long is valued at the asks, and a short at the bids: a quote that is out of line can be traded against. */
-    private void addLossAtQuotes(ClearedInstrument future, int accountId, boolean isBySize) {
+    /**
+     * A long is valued at the asks, and a short at the bids: a quote that is out of line can be traded against. After the levels
+     * that count with their size, the next one values all lots that are left, so small quotes cannot hide large ones. The quoters'
+     * own order losses then cap the result, so small quotes cannot lock a large position either.
+     */
+    private ExactNumber findLossAtQuotes(ClearedInstrument future, int accountId, int sizedLevels) {
         int direction = future.direction(accountId);
         BookSide quotes = direction == 0 || !future.isProtected() ? null : future.quotes(direction < 0);
+        lossOfOne.set(0);
         if (quotes == null) {
-            return;
+            return lossOfOne;
         }
         long mark = future.prices().mark;
         long furthest = Contract.share(mark, SettlementTerms.DEFAULT_MAX_BASIS_PPM);
+        long lotSize = future.contract().units().lotSize();
         ExactNumber lotsLeft = future.table()
                 .get(future.positions().row(accountId), Positions.LOTS, other)
                 .abs();
-        int level = quotes.best();
-        for (int visited = 0; visited < MOST_LEVELS && level != Levels.NONE && lotsLeft.signum() > 0; visited++) {
+        int visited = 0;
+        for (int level = quotes.best(); level != Levels.NONE && lotsLeft.signum() > 0; level = quotes.worse(level)) {
             long ticks = future.ticks(quotes.price(level));
             if (ticks == future.withinBand(ticks) || (mark - ticks) * direction <= 0) {
-                return;
+                break;
             }
-            ExactNumber lots = isBySize
-                    ? scratch.set(quotes.quantity(level)
-                                    / future.contract().units().lotSize())
-                            .atMost(lotsLeft)
+            ExactNumber lots = visited < sizedLevels
+                    ? scratch.set(quotes.quantity(level) / lotSize).atMost(lotsLeft)
                     : scratch.set(lotsLeft);
             lotsLeft.subtract(lots);
-            loss.add(future.contract().value(lots, Math.min((mark - ticks) * direction, furthest)));
-            level = quotes.worse(level);
+            lossOfOne.add(future.contract().value(lots, Math.min((mark - ticks) * direction, furthest)));
+            visited++;
         }
+        return visited > MOST_LEVELS ? lossOfOne.atMost(future.orderLosses(direction < 0 ? 0 : 1)) : lossOfOne;
     }
 }

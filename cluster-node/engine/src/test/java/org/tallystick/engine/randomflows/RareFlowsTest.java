@@ -1,30 +1,22 @@
 package org.tallystick.engine.randomflows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
-import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.ClearingKind;
-import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.OrdType;
-import org.tallystick.codecs.types.OrderIdKind;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.Permission;
 import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.StepAction;
 import org.tallystick.codecs.types.TimeInForce;
@@ -33,7 +25,6 @@ import org.tallystick.codecs.types.TrailUnit;
 import org.tallystick.engine.reference.Event;
 import org.tallystick.engine.reference.Fields;
 import org.tallystick.engine.reference.MarketTerms;
-import org.tallystick.engine.reference.ReferenceExchange;
 import org.tallystick.engine.reference.Request;
 import org.tallystick.engine.reference.StatedLink;
 import org.tallystick.engine.reference.StatedTerm;
@@ -41,22 +32,11 @@ import org.tallystick.engine.reference.StatedTerms;
 import org.tallystick.engine.reference.VenueAccess;
 
 /** Flows that chance draws too seldom, through the whole engine and the reference, mostly with one order of work in a step. */
-class RareFlowsTest {
-    private static final MarketTerms TERMS = new MarketTerms(
-            List.of(new MarketTerms.Listing(1, InstrumentKind.SPOT, 1, 1, 1, 100)), 2, 0, 2, false, 100, 100, 100, 1);
+class RareFlowsTest extends ScriptedFlows {
     private static final StatedTerms DATED = StatedTerms.NONE.with(StatedTerm.EXPIRE_TIME, 5);
 
     private static final StatedTerms AT_THE_BID = StatedTerms.NONE.with(StatedTerm.PEG_TYPE, PegType.BID.value());
-    private static final Request OPEN = new Request.ChangePhase(1, TradingPhase.CONTINUOUS);
     private static final Fields OPERATOR = Fields.of("").with("participantId", VenueAccess.OPERATOR);
-
-    private static final Request DOLLAR =
-            command("AssetDefinition", Fields.of("").with("symbol", "USD").with("decimals", 0));
-
-    private static final List<Fields> USUAL_TIERS = List.of(
-            Fields.of("tiers").with("fromValue", 0).with("initialPpm", 100_000).with("maintenancePpm", 50_000));
-
-    private long lastName;
 
     /** Session 1 terminates, session 2 loses its connection. */
     @ParameterizedTest
@@ -205,27 +185,6 @@ class RareFlowsTest {
                         ""));
 
         assertEquals(RejectReason.LIMIT_EXCEEDED, ((Event.ChangeRejected) events.get(0)).reason());
-    }
-
-    /** A turn has 120 units. Activating a stop-limit that rests costs 2, and so does each trigger after the 32nd. */
-    @ParameterizedTest
-    @CsvSource({"32,32", "46,46", "47,45", "60,32"})
-    void shouldChargeManyTriggersToTheTurn(int stops, long activated) {
-        List<Request> requests =
-                new ArrayList<>(List.of(OPEN, order(2, Side.SELL, OrdType.LIMIT, 9L, StatedTerms.NONE)));
-        for (int i = 0; i < stops; i++) {
-            requests.add(order(1, Side.BUY, OrdType.STOP_LIMIT, 5L, StatedTerms.NONE.with(StatedTerm.STOP_PRICE, 9)));
-        }
-        requests.add(order(1, Side.BUY, OrdType.LIMIT, 9L, StatedTerms.NONE));
-
-        List<Event> events = assertAlikeUnderNewestRules(60, requests.toArray(Request[]::new));
-
-        assertEquals(
-                activated,
-                events.stream()
-                        .filter(event ->
-                                event instanceof Event.Restated each && each.reason() == RestateReason.ACTIVATED)
-                        .count());
     }
 
     /** Older orders use up the expiries of each transaction, so that the pair's buy is overdue. */
@@ -435,207 +394,6 @@ class RareFlowsTest {
         assertEquals(10_000_000, listed.number("nextFundingRate"));
     }
 
-    @Test
-    void shouldTakeAnIcebergWholeAfter256Slices() {
-        List<Event> events = assertAlike(
-                underNewestRules(2, 1_000, 10_000),
-                List.of(
-                        OPEN,
-                        limit(1, Side.SELL, 7, 300).with(StatedTerms.NONE.with(StatedTerm.DISPLAY_QTY, 1)),
-                        limit(2, Side.BUY, 7, 300)));
-
-        assertEquals(257, events.stream().filter(Event.Trade.class::isInstance).count());
-    }
-
-    /** The orders that still cross each other must not use up the only fill of each part. */
-    @Test
-    void shouldApplyAWaitingCancelAfterAGivenPriceThatLeavesTheBookCrossed() {
-        List<Event> events = assertAlike(
-                underNewestRules(2, 1, 10),
-                List.of(
-                        new Request.ChangePhase(1, TradingPhase.OPENING_AUCTION),
-                        limit(1, Side.BUY, 9, 5),
-                        limit(2, Side.SELL, 5, 1),
-                        limit(2, Side.SELL, 5, 1),
-                        limit(2, Side.SELL, 8, 1),
-                        new Request.Uncross(1, 5L),
-                        command(
-                                "MassCancelRequest",
-                                Fields.of("")
-                                        .with("idKind", OrderIdKind.ORDER_ID)
-                                        .with("ids", List.of(Fields.of("ids").with("listedId", 1)))),
-                        new Request.Timer(),
-                        new Request.Timer()));
-
-        assertEquals(CancelReason.MASS_CANCEL, ((Event.Cancelled) events.get(0)).reason());
-    }
-
-    /** The first part leaves 4 of the bid. Each message withdraws the ask, which the uncross does not need. */
-    @ParameterizedTest
-    @CsvSource({"4,0,false", "3,0,true", "0,0,true", "0,2,false"})
-    void shouldRejectOnlyAQuoteThatTakesANeededSideFromAnUncross(long bidQty, int timers, boolean isRejected) {
-        List<Request> requests = new ArrayList<>(List.of(
-                new Request.ChangePhase(1, TradingPhase.OPENING_AUCTION),
-                quote(1_000, 5, 1),
-                limit(2, Side.SELL, 9, 1),
-                limit(2, Side.SELL, 9, 1),
-                new Request.Uncross(1, null)));
-        requests.addAll(Collections.nCopies(timers, new Request.Timer()));
-        requests.add(quote(2_000, bidQty, 0));
-
-        List<Event> events = assertAlike(underNewestRules(2, 1, 10), requests);
-
-        assertEquals(isRejected, events.contains(new Event.Refused(RejectReason.WORK_PENDING)));
-        assertEquals(!isRejected, events.stream().anyMatch(Event.Cancelled.class::isInstance));
-    }
-
-    private static Request quote(long quoteId, long bidQty, long askQty) {
-        Fields sides = Fields.of("quotes")
-                .with("instrumentId", 1)
-                .with("bidPx", 9)
-                .with("bidQty", bidQty)
-                .with("askPx", 20)
-                .with("askQty", askQty);
-        return command(
-                "MassQuote",
-                Fields.of("")
-                        .with("accountId", 1)
-                        .with("quoteId", quoteId)
-                        .with("flags", 0)
-                        .with("quotes", List.of(sides)));
-    }
-
-    /** The protection triggers after both parts, the second time with no trade left that needs its order. */
-    @Test
-    void shouldCancelAProtectedOrderThatAnEarlierTriggerHadToLeave() {
-        Fields protection =
-                Fields.of("").with("accountId", 1).with("quantityLimit", 1).with("windowMs", 250);
-        List<Event> events = assertAlike(
-                underNewestRules(2, 1, 10),
-                List.of(
-                        new Request.ChangePhase(1, TradingPhase.OPENING_AUCTION),
-                        command("MmpRequest", protection),
-                        limit(1, Side.BUY, 5, 5).flagged(Request.New.MMP),
-                        limit(2, Side.SELL, 5, 1),
-                        limit(2, Side.SELL, 5, 1),
-                        new Request.Uncross(1, null),
-                        new Request.Timer()));
-
-        assertEquals(
-                1, events.stream().filter(Event.Cancelled.class::isInstance).count());
-    }
-
-    /**
-     * Each market buy fills a sell whose partner is a higher bid than the next one's. So each search leaves out one market
-     * order, and the next finds a higher price.
-     */
-    @ParameterizedTest
-    @ValueSource(ints = {7, 8})
-    void shouldLeaveOutAllMarketOrdersInTheEighthSearch(int shorts) {
-        Fields future = Fields.of("").with("instrumentId", 3);
-        int maker = 9;
-        List<Request> requests = new ArrayList<>(List.of(
-                DOLLAR,
-                future(3),
-                command("MarkRequest", future.with("price", 1_000)),
-                new Request.ChangePhase(3, TradingPhase.CONTINUOUS),
-                deposit(maker, 1_000_000),
-                limit(3, maker, Side.BUY, 1_000, shorts)));
-        for (int account = 1; account <= shorts; account++) {
-            // The first account can pay every price.
-            requests.add(deposit(account, account == 1 ? 1_000 : 175 - 10 * account));
-            requests.add(limit(3, account, Side.SELL, 1_000, 1));
-        }
-        requests.add(new Request.ChangePhase(3, TradingPhase.OPENING_AUCTION));
-        for (int account = 1; account <= shorts; account++) {
-            requests.add(marketExit(account));
-        }
-        for (int pair = 0; pair <= shorts; pair++) {
-            requests.add(new Request.Linked(
-                    List.of(limit(3, maker, Side.SELL, 1_000, 1), limit(3, maker, Side.BUY, 2_800 - 100 * pair, 50))));
-        }
-        requests.add(limit(3, maker, Side.SELL, 1_000, 1));
-        requests.add(new Request.Uncross(3, null));
-
-        long funded = assertAlike(underNewestRules(maker, 100, 100), requests).stream()
-                .filter(event ->
-                        event instanceof Event.Restated restated && restated.reason() == RestateReason.ACTIVATED)
-                .count();
-
-        assertEquals(shorts == 8 ? 0 : 1, funded);
-    }
-
-    private Request marketExit(int account) {
-        return new Request.New(
-                VenueAccess.sessionOf(account),
-                account,
-                3,
-                ++lastName,
-                Side.BUY,
-                OrdType.MARKET,
-                TimeInForce.DAY,
-                null,
-                1,
-                Request.New.REDUCE_ONLY,
-                StatedTerms.NONE);
-    }
-
-    private static Request deposit(int account, long dollars) {
-        return new Request.Command(
-                VenueAccess.OPERATOR,
-                MoneyMaker.payment(
-                        "DepositRequest", MarketTerms.MAX_INSTRUMENTS, account, BigInteger.valueOf(dollars)));
-    }
-
-    private static MarketTerms underNewestRules(int accounts, long maxFills, long maxWorkPerStep) {
-        List<MarketTerms.Listing> one = List.of(new MarketTerms.Listing(1, InstrumentKind.SPOT, 1, 1, 1, 1_000));
-        return new MarketTerms(
-                one, accounts, 0, MessageLimits.MAX_RULES_VERSION, false, 1_000, 1_000, maxFills, maxWorkPerStep);
-    }
-
-    /** Its tick is worth one dollar. */
-    private static Request future(int id) {
-        return derivative(id, ClearingKind.FUTURE);
-    }
-
-    private static Request derivative(int id, ClearingKind kind) {
-        Fields tier =
-                Fields.of("tiers").with("fromValue", 0).with("initialPpm", 2).with("maintenancePpm", 1);
-        return command(
-                "ClearedInstrumentDefinition",
-                new MarketTerms.Listing(id, InstrumentKind.SPOT, 10, 1, 1, 100)
-                        .in("")
-                        .with("symbol", "F" + id)
-                        .with("priceDecimals", 1)
-                        .with("qtyDecimals", 0)
-                        .with("clearingKind", kind)
-                        .with("quoteAssetId", MarketTerms.MAX_INSTRUMENTS)
-                        .with("multiplier", 1)
-                        .with("multiplierDecimals", 0)
-                        .with("makerFeePpm", 0)
-                        .with("takerFeePpm", 0)
-                        .with("tiers", List.of(tier)));
-    }
-
-    private Request.New limit(int account, Side side, long price, long quantity) {
-        return limit(1, account, side, price, quantity);
-    }
-
-    private Request.New limit(int instrumentId, int account, Side side, long price, long quantity) {
-        return new Request.New(
-                VenueAccess.sessionOf(account),
-                account,
-                instrumentId,
-                ++lastName,
-                side,
-                OrdType.LIMIT,
-                TimeInForce.GTC,
-                price,
-                quantity,
-                0,
-                StatedTerms.NONE);
-    }
-
     private static Fields step(long timeNs, TradingPhase phase) {
         return Fields.of("steps").with("stepTime", timeNs).with("phase", phase);
     }
@@ -655,42 +413,5 @@ class RareFlowsTest {
             requests.add(command("TradeBustRequest", instrument.with("tradeId", tradeId)));
         }
         assertAlike(requests.toArray(Request[]::new));
-    }
-
-    private static Request command(String message, Fields fields) {
-        return new Request.Command(VenueAccess.OPERATOR, new Fields(message, fields.values()));
-    }
-
-    /** Answers what the last request leads to. */
-    private static List<Event> assertAlikeUnderNewestRules(Request... requests) {
-        return assertAlikeUnderNewestRules(1, requests);
-    }
-
-    private static List<Event> assertAlikeUnderNewestRules(long maxWorkPerStep, Request... requests) {
-        List<MarketTerms.Listing> two =
-                List.of(TERMS.listings().get(0), new MarketTerms.Listing(2, InstrumentKind.SPOT, 1, 1, 1, 100));
-        MarketTerms terms = new MarketTerms(two, 2, 0, 2, false, 1_000, 100, 100, maxWorkPerStep);
-        return assertAlike(terms.withRules(MessageLimits.MAX_RULES_VERSION), List.of(requests));
-    }
-
-    /** Returns what the last request leads to. */
-    private static List<Event> assertAlike(MarketTerms terms, List<Request> requests) {
-        Flow flow = new Flow(terms, true, requests);
-        assertNull(RandomFlowsTest.comparison(true).run(flow));
-        ReferenceExchange reference = Comparison.reference(flow);
-        List<Event> last = List.of();
-        for (Request request : requests) {
-            last = reference.ask(request);
-        }
-        return last;
-    }
-
-    private Request.New order(int account, Side side, OrdType type, Long price, StatedTerms terms) {
-        TimeInForce time = terms.has(StatedTerm.EXPIRE_TIME) ? TimeInForce.GTD : TimeInForce.GTC;
-        return new Request.New(account, account, 1, ++lastName, side, type, time, price, 1, 0, terms);
-    }
-
-    private static void assertAlike(Request... requests) {
-        assertNull(RandomFlowsTest.comparison(true).run(new Flow(TERMS, true, List.of(requests))));
     }
 }

@@ -52,17 +52,30 @@ record ReferenceLocks(ReferenceMargins margins) {
         for (Map.Entry<Long, List<ReferenceOrder>> level : (isShort ? derivative.buys : derivative.sells).entrySet()) {
             long price = level.getKey();
             long edge = contract.safeguards.limitedToBand(price);
-            if (left.signum() == 0 || levels == MOST_LEVELS || (isShort ? price <= edge : price >= edge)) {
+            if (left.signum() == 0 || (isShort ? price <= edge : price >= edge)) {
                 break;
             }
             levels++;
-            BigInteger quantity = ReferenceInstrument.sum(level.getValue()).min(left);
+            BigInteger quantity = levels > MOST_LEVELS
+                    ? left
+                    : ReferenceInstrument.sum(level.getValue()).min(left);
             long distance = isShort ? price - contract.mark : contract.mark - price;
             loss = loss.add(contract.value(quantity, Math.max(0, Math.min(most, distance))));
             left = left.subtract(quantity);
         }
         margins.market().noteIf(levels > 1, RareCase.LOCK_OVER_SEVERAL_LEVELS);
         margins.market().noteIf(levels > 0 && left.signum() > 0, RareCase.LOCK_LIMITED_BY_QUOTED_SIZE);
-        return loss;
+        return levels > MOST_LEVELS ? loss.min(orderLosses(derivative, isShort)) : loss;
+    }
+
+    private BigInteger orderLosses(ReferenceInstrument derivative, boolean ofBuys) {
+        List<ReferenceOrder> side = margins.market().live.values().stream()
+                .map(order -> order.request.accountId())
+                .distinct()
+                .flatMap(account -> margins.market().funds.countedOrders(account).stream())
+                .filter(order -> order.isBuy() == ofBuys)
+                .toList();
+        return new ReferenceMargins(margins.market(), margins.accountId(), margins.assetId(), side)
+                .orderLoss(derivative);
     }
 }
