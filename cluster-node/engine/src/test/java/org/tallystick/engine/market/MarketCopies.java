@@ -48,6 +48,10 @@ public final class MarketCopies {
             if (instrument.unfinishedUncross() != null) {
                 toState.restoreUncross(instrument.id(), instrument.unfinishedUncross());
             }
+            fromState.forEachWaitingChange(
+                    instrument,
+                    change -> toState.restoreWaitingChange(
+                            change.orderId, change.reducedQty, change.cancelReason, change.followsPosition));
         });
         fromState.forEachDeferredTrail(toState::restoreDeferredTrail);
     }

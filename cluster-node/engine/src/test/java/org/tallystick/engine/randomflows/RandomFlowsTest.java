@@ -6,8 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,9 @@ class RandomFlowsTest {
     /** The same from any first seed. */
     private static final int MANY_FLOWS = 4_000;
 
+    /** A long run continues after one failure for so many of its flows, so that one run finds several. */
+    private static final int FLOWS_PER_FAILURE = 2_000;
+
     /** They reach the outcomes that the default flows miss. A run of {@link #ENOUGH_FLOWS} prints them. */
     private static final long[] RARE_SEEDS = {
         123, 148, 157, 171, 176, 180, 184, 188, 191, 212, 225, 229, 234, 239, 271, 274, 303, 309, 310, 315, 328, 362,
@@ -58,7 +62,7 @@ class RandomFlowsTest {
 
     private final Outcomes outcomes = new Outcomes();
     private final Map<Long, Outcomes> bySeed = new ConcurrentSkipListMap<>();
-    private final AtomicReference<String> failure = new AtomicReference<>();
+    private final Queue<String> failures = new ConcurrentLinkedQueue<>();
 
     @Test
     @Tag("slow")
@@ -70,7 +74,7 @@ class RandomFlowsTest {
                         ADDS_RARE_SEEDS ? LongStream.of(RARE_SEEDS) : LongStream.empty())
                 .toArray();
         LongStream.of(seeds).parallel().forEach(seed -> {
-            if (failure.get() == null) {
+            if (failures.size() <= FLOWS / FLOWS_PER_FAILURE) {
                 run(seed);
             }
         });
@@ -78,8 +82,8 @@ class RandomFlowsTest {
         System.out.println(outcomes.table());
         System.out.printf(
                 "%d flows of %d requests from seed %d: %.1f s%n", seeds.length, REQUESTS, FIRST_SEED, seconds);
-        if (failure.get() != null) {
-            throw new AssertionError(failure.get());
+        if (!failures.isEmpty()) {
+            throw new AssertionError(String.join("\n\n", failures));
         }
         if (FINDS_RARE_SEEDS) {
             System.out.println("RARE_SEEDS: " + rareSeeds());
@@ -156,15 +160,13 @@ class RandomFlowsTest {
                 Comparison.Difference found = comparison.run(part);
                 return found != null && found.check() == first.check();
             });
-            failure.compareAndSet(
-                    null,
-                    "-Dtallystick.random.seed=" + seed + " -Dtallystick.random.flows=1"
-                            + (ALL_FOR_MAKERS ? " -Dtallystick.random.makers=true" : "")
-                            + (ALL_WITH_CHANGES ? " -Dtallystick.random.changes=true" : "")
-                            + (ALL_WITH_MONEY ? " -Dtallystick.random.money=true: " : ": ")
-                            + first + "\nshrunk: "
-                            + comparison.run(least) + "\nafter\n" + least.readable()
-                            + "\nwritten to " + FlowFile.write("seed-" + seed, least));
+            failures.add("-Dtallystick.random.seed=" + seed + " -Dtallystick.random.flows=1"
+                    + (ALL_FOR_MAKERS ? " -Dtallystick.random.makers=true" : "")
+                    + (ALL_WITH_CHANGES ? " -Dtallystick.random.changes=true" : "")
+                    + (ALL_WITH_MONEY ? " -Dtallystick.random.money=true: " : ": ")
+                    + first + "\nshrunk: "
+                    + comparison.run(least) + "\nafter\n" + least.readable()
+                    + "\nwritten to " + FlowFile.write("seed-" + seed, least));
         }
     }
 
