@@ -220,7 +220,8 @@ final class Market {
 
     /** Lets time pass without messages of traders, until timer events change nothing in the market. */
     void comeToRest() {
-        long most = QUIET_TIMER_EVENTS + TIMER_EVENTS_OF_AN_ORDER * feed.acceptedOrders;
+        // A reopening auction that the operator has started ends even in an empty book.
+        long most = QUIET_TIMER_EVENTS + TIMER_EVENTS_OF_AN_ORDER * (feed.acceptedOrders + 1);
         int quiet = 0;
         for (int events = 0; quiet < QUIET_TIMER_EVENTS && events < most; events++) {
             long before = feed.marketEvents;
