@@ -271,6 +271,7 @@ abstract class OrderEventEncoder implements EventSink {
         reports.tradeFees(buyFee, sellFee);
     }
 
+    /** Above 325 bytes of bytecode, so that the JIT compiler leaves this method out of the matching loop, which has no room for it. */
     @Override
     public void trade(
             long tradeId, long price, long quantity, int buy, int sell, AggressorSide aggressor, boolean isSelfTrade) {
@@ -278,7 +279,8 @@ abstract class OrderEventEncoder implements EventSink {
         boolean hasFees = (reports.buyFee | reports.sellFee) != 0;
         boolean isExtended = hasFees || isSelfTrade || texts.isNamed(buy) || texts.isNamed(sell);
         int body = hasFees
-                ? claimTradeWithFees()
+                ? writer.claim(
+                        Topic.TRADES, TradeEncoder.TEMPLATE_ID, TaggedTerms.VERSION, TradeEncoder.BLOCK_LENGTH, 0)
                 : claim(
                         Topic.TRADES,
                         TradeEncoder.TEMPLATE_ID,
@@ -298,6 +300,8 @@ abstract class OrderEventEncoder implements EventSink {
             putByte(bytes, body + TradeEncoder.selfTradeEncodingOffset(), isSelfTrade ? 1 : 0);
         }
         if (hasFees) {
+            putLong(bytes, body + TradeEncoder.buyFeeEncodingOffset(), reports.buyFee);
+            putLong(bytes, body + TradeEncoder.sellFeeEncodingOffset(), reports.sellFee);
             reports.tradeWithFees(tradeId, price, quantity, buy, sell, aggressor, isSelfTrade);
         } else {
             reports.trade(tradeId, price, quantity, buy, sell, aggressor, isSelfTrade);
@@ -306,14 +310,6 @@ abstract class OrderEventEncoder implements EventSink {
 
     private void putText(int at, int order) {
         System.arraycopy(terms.textOf(order), 0, bytes, at, TradeEncoder.buyClOrdTextLength());
-    }
-
-    private int claimTradeWithFees() {
-        int body =
-                writer.claim(Topic.TRADES, TradeEncoder.TEMPLATE_ID, TaggedTerms.VERSION, TradeEncoder.BLOCK_LENGTH, 0);
-        putLong(bytes, body + TradeEncoder.buyFeeEncodingOffset(), reports.buyFee);
-        putLong(bytes, body + TradeEncoder.sellFeeEncodingOffset(), reports.sellFee);
-        return body;
     }
 
     /** Makes no event: nothing happened, it was only asked. */
