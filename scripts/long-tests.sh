@@ -29,9 +29,9 @@ tests() {
 
 part campaigns 30 'the methods that CI leaves out' \
     mvn -B verify --fail-at-end -Darchive.skip -Dtest.forks=1 -Dgroups=campaign -Dtallystick.system.long=true
-tests flows 15 '20,000 random flows against the reference engine' \
+tests flows 25 '20,000 random flows against the reference engine' \
     cluster-node/engine RandomFlowsTest,BundledFlowsTest,ListPagesTest random.flows=20000 bundled.flows=120 list.orders=1000000
-tests theft 2 '50,000 plays of the search for theft' \
+tests theft 5 '50,000 plays of the search for theft' \
     cluster-node/engine TheftSearchTest collusion.plays=50000
 tests rigging 3 '50,000 plays of the search for rigged auctions, blocked books and locks' \
     cluster-node/engine RiggingSearchTest rigging.plays=50000
