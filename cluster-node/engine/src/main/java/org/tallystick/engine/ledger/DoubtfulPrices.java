@@ -142,7 +142,7 @@ final class DoubtfulPrices {
     /**
      * A long is valued at the asks, and a short at the bids: a quote that is out of line can be traded against. After the levels
      * that count with their size, the next one values all lots that are left, so small quotes cannot hide large ones. The quoters'
-     * own order losses then cap the result, so small quotes cannot lock a large position either.
+     * own order losses then cap the result, so a lock never exceeds what the quoters have at stake.
      */
     private ExactNumber findLossAtQuotes(ClearedInstrument future, int accountId, int sizedLevels) {
         int direction = future.direction(accountId);
