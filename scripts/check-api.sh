@@ -1,6 +1,9 @@
 #!/usr/bin/env bash
 # Compares the supported Java API of this checkout with each release, using japicmp. docs/compatibility.md lists both.
 # To add a release, add a row with its commit to the table of releases there.
+#
+#   --newest  compares with the newest release only, which has passed this check against the older ones
+#   --list    prints the commits of the releases, oldest first
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -35,6 +38,11 @@ build() {
 # shellcheck disable=SC2016 # The backticks are Markdown.
 commits=$(sed -nE 's/^\| `([0-9a-f]{7,40})` \| [0-9].*/\1/p' docs/compatibility.md)
 [[ -n $commits ]] || die "docs/compatibility.md lists no release"
+case ${1-} in
+    --list) echo "$commits" && exit ;;
+    --newest) commits=${commits##*$'\n'} ;;
+    ?*) die "unknown option $1: expected --newest or --list" ;;
+esac
 jars=()
 for commit in $commits; do
     jars+=("$releases/$commit.jar")
