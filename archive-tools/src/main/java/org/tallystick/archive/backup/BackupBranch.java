@@ -90,7 +90,7 @@ public final class BackupBranch {
             try {
                 ManifestFile whole = folder.read(lastRun);
                 sweep.removeReplaced(range);
-                new MergeCopy(folder, disk, List.of(whole), lastRun, BackupMerger.FINAL_BYTES / 2)
+                new MergeCopy(folder, disk, List.of(whole), lastRun, BackupMerger.FINAL_BYTES)
                         .write(whole.manifest().totalBytes() - whole.dataBytes());
             } catch (StorageException e) {
                 // It is damaged, so all of it must come from the nodes again.

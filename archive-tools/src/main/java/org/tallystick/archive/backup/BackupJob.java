@@ -119,6 +119,7 @@ public final class BackupJob {
 
     /** Runs until it is stopped, or every node has a record that can never continue the backup. */
     public void follow(Duration interval) throws InterruptedException {
+        writer.syncInSteps();
         long pauseNs = 0;
         while (!stopsWithin(pauseNs)) {
             long beganNs = System.nanoTime();

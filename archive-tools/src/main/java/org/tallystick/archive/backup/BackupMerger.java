@@ -188,7 +188,7 @@ final class BackupMerger {
         if (free < needed && Files.getFileStore(folder.path).getTotalSpace() > 0) {
             throw new IOException(Text.of("its disk has %,d bytes free, and the next merge needs %,d", free, needed));
         }
-        new MergeCopy(folder, disk, List.copyOf(inputs), next - 1, finalBytes / 2).write(totalBytes - bytes);
+        new MergeCopy(folder, disk, List.copyOf(inputs), next - 1, finalBytes).write(totalBytes - bytes);
         ManifestFile merged = folder.read(next - 1);
         openWeight -= inputs.stream().mapToLong(this::weight).sum();
         inputs.clear();

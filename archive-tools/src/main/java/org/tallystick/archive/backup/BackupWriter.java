@@ -129,6 +129,11 @@ public final class BackupWriter implements AutoCloseable {
         followsRestores = true;
     }
 
+    /** See {@link Disk#syncInSteps}. */
+    void syncInSteps() {
+        disk.syncInSteps();
+    }
+
     /** Why the last attempt could not copy some of what is {@linkplain #attach attached}. */
     public List<String> problems() {
         return problems;

@@ -3,6 +3,7 @@ package org.tallystick.archive.backup;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
@@ -13,6 +14,10 @@ import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.CheckedOutputStream;
+import java.util.zip.Checksum;
 import org.tallystick.node.storage.DataFolder;
 
 /**
@@ -22,15 +27,26 @@ import org.tallystick.node.storage.DataFolder;
 class Disk {
     private static final int BUFFER_LENGTH = 1 << 16;
 
+    /** A disk takes about a millisecond for so many bytes. */
+    private static final int SYNC_STEP_BYTES = 512 << 10;
+
+    private boolean syncsInSteps;
+
     /** Writes the bytes of a file. */
     @FunctionalInterface
     interface Content {
         void writeTo(OutputStream out) throws IOException;
     }
 
+    /** Makes new files reach the disk in small steps. A node on the same disk would wait for one sync of a whole file. */
+    final void syncInSteps() {
+        syncsInSteps = true;
+    }
+
     /** Opens a new file for writing. */
     WritableByteChannel create(Path file) throws IOException {
-        return FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        return syncsInSteps ? new SyncingChannel(channel) : channel;
     }
 
     /** Cuts a file to a length, and forces it to the disk. */
@@ -55,18 +71,23 @@ class Disk {
 
     /** Writes a new file, forces it, reads it back, and returns its SHA-256. */
     final String write(Path draft, Content content) throws IOException {
-        MessageDigest written = Sha256.digest();
+        MessageDigest sha256 = Sha256.digest();
+        Checksum written = new CRC32C();
         try (OutputStream file = Channels.newOutputStream(create(draft))) {
-            OutputStream out = new BufferedOutputStream(new DigestOutputStream(file, written), BUFFER_LENGTH);
+            OutputStream out = new BufferedOutputStream(
+                    new DigestOutputStream(new CheckedOutputStream(file, written), sha256), BUFFER_LENGTH);
             content.writeTo(out);
             out.flush();
         }
         finish(draft, Files.size(draft));
-        String sha256 = Sha256.of(draft, bytes -> {});
-        if (!sha256.equals(HexFormat.of().formatHex(written.digest()))) {
-            throw new IOException(draft + " does not read back as it was written");
+        // A CRC finds a faulty write as a second SHA-256 would, in a twentieth of the time.
+        try (CheckedInputStream back = new CheckedInputStream(Files.newInputStream(draft), new CRC32C())) {
+            back.transferTo(OutputStream.nullOutputStream());
+            if (back.getChecksum().getValue() != written.getValue()) {
+                throw new IOException(draft + " does not read back as it was written");
+            }
         }
-        return sha256;
+        return HexFormat.of().formatHex(sha256.digest());
     }
 
     /** Writes a manifest, which gets its name only when it is whole. */
@@ -100,6 +121,38 @@ class Disk {
             makeFolder(absolute.getParent());
             Files.createDirectory(absolute);
             force(absolute.getParent());
+        }
+    }
+
+    private static final class SyncingChannel implements WritableByteChannel {
+        private final FileChannel file;
+        private int unsyncedBytes;
+
+        SyncingChannel(FileChannel file) {
+            this.file = file;
+        }
+
+        @Override
+        public int write(ByteBuffer source) throws IOException {
+            int length = file.write(
+                    source.slice(source.position(), Math.min(source.remaining(), SYNC_STEP_BYTES - unsyncedBytes)));
+            source.position(source.position() + length);
+            unsyncedBytes += length;
+            if (unsyncedBytes == SYNC_STEP_BYTES) {
+                unsyncedBytes = 0;
+                file.force(false);
+            }
+            return length;
+        }
+
+        @Override
+        public boolean isOpen() {
+            return file.isOpen();
+        }
+
+        @Override
+        public void close() throws IOException {
+            file.close();
         }
     }
 }

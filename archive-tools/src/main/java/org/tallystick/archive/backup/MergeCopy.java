@@ -40,14 +40,14 @@ final class MergeCopy {
     /**
      * Prepares a merge.
      *
-     * @param lastRun        where it ends, which may be within the last input if that is the only one
-     * @param largeFileBytes a file of this size stays as it is; so does a snapshot of a quarter of it
+     * @param lastRun    where it ends, which may be within the last input if that is the only one
+     * @param finalBytes the size of a final increment; a file or snapshot of an eighth of that stays as it is
      */
-    MergeCopy(BackupFolder folder, Disk disk, List<ManifestFile> inputs, long lastRun, long largeFileBytes) {
+    MergeCopy(BackupFolder folder, Disk disk, List<ManifestFile> inputs, long lastRun, long finalBytes) {
         this.folder = folder;
         this.disk = disk;
         this.inputs = inputs;
-        this.largeFileBytes = largeFileBytes;
+        largeFileBytes = finalBytes / 8;
         first = inputs.get(0);
         last = inputs.get(inputs.size() - 1);
         end = lastRun == last.range().last() ? last : folder.original(lastRun);
@@ -150,7 +150,7 @@ final class MergeCopy {
         for (ManifestFile input : inputs) {
             snapshots(input).stream()
                     .flatMap(snapshot -> snapshot.files().stream())
-                    .filter(file -> file.length() < largeFileBytes / 4 || input.isPacked(file))
+                    .filter(file -> file.length() < largeFileBytes || input.isPacked(file))
                     .forEach(file -> small.put(file, input));
         }
         if (small.isEmpty()) {
