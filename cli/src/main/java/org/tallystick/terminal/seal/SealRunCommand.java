@@ -21,7 +21,6 @@ import org.tallystick.client.EventStreamConfig;
 import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.common.StreamLag;
 import org.tallystick.node.ClientDriver;
-import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalNode;
 import org.tallystick.terminal.console.ClusterWait;
@@ -127,7 +126,7 @@ final class SealRunCommand extends TallyCommand {
                 ? new ClusterWait(() -> false, pages::notReady, this::warn)
                         .untilRouted(() -> ArchiveAddress.replyChannel(archives))
                 : ArchiveAddress.replyChannel(archives);
-        try (ClientDriver driver = ClientDriver.launch(Threading.AUTO)) {
+        try (ClientDriver driver = ClientDriver.launchInBackground()) {
             EventStreamConfig config = EventStreamConfig.of(
                             driver.folder(),
                             archives.stream().map(ArchiveAddress::channel).toList())
