@@ -28,12 +28,18 @@ import org.tallystick.codecs.internal.BackgroundIdle;
 import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.node.ClientDriver;
-import org.tallystick.node.Threading;
 
 /** The stream of running nodes, which continues with another node if one is lost. */
 final class LiveEvents implements EventStreamListener {
     private static final long FLUSH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long GENESIS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A busy stream is written at least so often, even if its batch is not full. */
+    private static final long BUSY_FLUSH_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A stream with at least so many events in {@link #FLUSH_INTERVAL_NS} is busy. */
+    private static final int BUSY_EVENTS = 100;
+
     private static final String CHANNEL = "aeron:udp?endpoint=";
 
     private final List<String> archives;
@@ -43,6 +49,7 @@ final class LiveEvents implements EventStreamListener {
     private final Takeovers takeovers;
     private final Set<String> refused = new HashSet<>();
     private IdleStrategy idle;
+    private boolean waitsForFullBatches;
     private String node = "the nodes";
     private String lost = "";
 
@@ -54,9 +61,15 @@ final class LiveEvents implements EventStreamListener {
         this.progress = progress;
     }
 
+    /** Lets a busy stream fill its batches, for a store that nobody can read during the export. */
+    LiveEvents inFullBatches(boolean isAllowed) {
+        waitsForFullBatches = isAllowed;
+        return this;
+    }
+
     /** Reads until the feed is over or the export is stopped; {@code onCaughtUp} runs whenever nothing is left to read. */
     void read(ExportFeed feed, BooleanSupplier isStopped, Runnable onCaughtUp) {
-        try (ClientDriver driver = ClientDriver.launch(Threading.AUTO)) {
+        try (ClientDriver driver = ClientDriver.launchInBackground()) {
             idle = new BackgroundIdle(driver.idleStrategy());
             EventStreamConfig config = EventStreamConfig.of(driver.folder(), archives)
                     .idle(driver.idleStrategy())
@@ -96,18 +109,25 @@ final class LiveEvents implements EventStreamListener {
     }
 
     private void follow(EventRecord.Cursor reader, ExportFeed feed, BooleanSupplier isStopped, Runnable onCaughtUp) {
-        long flushedNs = System.nanoTime();
+        long checkedNs = System.nanoTime();
+        long checkedSeq = reader.nextSeq();
+        long flushedNs = checkedNs;
         try (Pulse pulse = Pulse.open()) {
             while (!feed.isOver() && !isStopped.getAsBoolean()) {
                 pulse.beat(reader.isCaughtUp());
                 int work = reader.poll();
                 long nowNs = System.nanoTime();
-                if (nowNs - flushedNs >= FLUSH_INTERVAL_NS) {
-                    flushedNs = nowNs;
+                if (nowNs - checkedNs >= FLUSH_INTERVAL_NS) {
+                    boolean isBusy = waitsForFullBatches && reader.nextSeq() - checkedSeq >= BUSY_EVENTS;
+                    checkedNs = nowNs;
+                    checkedSeq = reader.nextSeq();
                     if (work == 0 && reader.isCaughtUp() && !feed.isRebuilding()) {
                         onCaughtUp.run();
                     }
-                    feed.flush();
+                    if (!isBusy || nowNs - flushedNs >= BUSY_FLUSH_INTERVAL_NS) {
+                        flushedNs = nowNs;
+                        feed.flush();
+                    }
                     String stage = feed.isRebuilding() ? "rebuilding the books from " : "following ";
                     progress.onProgress(stage + node, "events", reader.nextSeq() - 1, 0);
                 }

@@ -10,6 +10,7 @@ import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.archive.store.Dialect;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.store.StoredTakeovers;
 import org.tallystick.archive.table.ExportCheckpoint;
@@ -29,7 +30,7 @@ public record StoreExport(RowStore store, ExportOptions options, JobProgress pro
         long beginNs = System.nanoTime();
         try (store) {
             ExportCheckpoint from = open();
-            try (ExportFeed feed = feed(from, untilNs, store)) {
+            try (ExportFeed feed = feed(from, untilNs, store, batchEvents)) {
                 feed.acrossClockResets(timeNs -> EventReader.lastClockReset(node, timeNs));
                 String damage = new RecordedEvents(node).read(feed, progress, isStopped);
                 ExportCheckpoint to = feed.isRebuilding() && isStopped.getAsBoolean() ? from : feed.finish();
@@ -73,8 +74,11 @@ public record StoreExport(RowStore store, ExportOptions options, JobProgress pro
             ExportCheckpoint from = open();
             StoredTakeovers takeovers = new StoredTakeovers(store);
             FinishedWhenCaughtUp sink = new FinishedWhenCaughtUp(onWritten, takeovers);
-            try (ExportFeed feed = feed(from, untilNs, sink)) {
+            boolean isDuckDb = store.dialect() == Dialect.DUCKDB;
+            int events = isDuckDb ? Math.min(batchEvents, ExportFeed.LIVE_BATCH_EVENTS) : batchEvents;
+            try (ExportFeed feed = feed(from, untilNs, sink, events)) {
                 new LiveEvents(archives, backup == null ? null : new FolderEvents(backup), progress, takeovers.seen())
+                        .inFullBatches(isDuckDb)
                         .read(feed, isStopped, () -> sink.isCaughtUp = true);
                 ExportCheckpoint to = feed.isRebuilding() ? from : feed.finish();
                 return new ExportResult(from, to, System.nanoTime() - beginNs - sink.indexNs, sink.indexNs, null);
@@ -92,8 +96,8 @@ public record StoreExport(RowStore store, ExportOptions options, JobProgress pro
         return store.tell(progress::onNotice).open(options);
     }
 
-    private ExportFeed feed(ExportCheckpoint from, long untilNs, RowSink sink) {
-        return new ExportFeed(options, store.owners(), from, sink, batchEvents)
+    private ExportFeed feed(ExportCheckpoint from, long untilNs, RowSink sink, int events) {
+        return new ExportFeed(options, store.owners(), from, sink, events)
                 .resume(store.books(), progress::onNotice)
                 .until(untilNs);
     }

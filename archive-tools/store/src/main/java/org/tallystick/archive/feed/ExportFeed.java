@@ -35,6 +35,9 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
     /** Events of a batch: a row group of DuckDB, about 30 MB. */
     public static final int BATCH_EVENTS = 122_880;
 
+    /** Events of a batch beside a running exchange. DuckDB syncs each batch at once, and a node on the same disk waits meanwhile. */
+    public static final int LIVE_BATCH_EVENTS = 20_000;
+
     /** Saved books are written again after an event for so many of their bytes, so large books do not slow an export. */
     private static final int BOOK_BYTES_AN_EVENT = 16;
 

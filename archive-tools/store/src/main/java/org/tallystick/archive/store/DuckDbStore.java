@@ -17,9 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.agrona.IoUtil;
-import org.duckdb.DuckDBAppender;
 import org.duckdb.DuckDBConnection;
-import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
@@ -31,8 +29,8 @@ import org.tallystick.archive.table.TableRows;
  * value of each block of a column, and rows are in the order of their events.
  */
 final class DuckDbStore extends RowStore {
-    /** Log size before DuckDB works it into the file. With the default, 16 MB, an export takes three times as long. */
-    private static final String CHECKPOINT_THRESHOLD = "256MB";
+    /** Each checkpoint compresses the newest rows again, and visits all row groups. So the log may grow to a quarter of the memory. */
+    private static final int LEAST_LOG_MB = 16;
 
     /** The file format that DuckDB 1.x writes by default. Those tools cannot open a file in the default format of 2.0. */
     private static final String STORAGE_VERSION = "v0.10.2";
@@ -300,7 +298,7 @@ final class DuckDbStore extends RowStore {
             Retention.create(this);
         }
         noteRowCount(at);
-        run("SET checkpoint_threshold = '" + (isCache ? "16MB" : CHECKPOINT_THRESHOLD) + "'");
+        run("SET checkpoint_threshold = '" + Math.max(LEAST_LOG_MB, memoryMb / 4) + "MB'");
         areViewsDue = true;
         if (at.lastSeq() > 0) {
             makeViews();
@@ -449,37 +447,7 @@ final class DuckDbStore extends RowStore {
     void append(TableRows rows) throws SQLException {
         rowCount += rows.count();
         hasNewInstruments |= rows.table() == ExportTable.INSTRUMENTS || rows.table() == ExportTable.ASSETS;
-        List<Column> columns = storedColumns(rows.table());
-        try (DuckDBAppender appender =
-                connection.createAppender(CATALOG, schema, rows.table().tableName())) {
-            for (int row = 0; row < rows.count(); row++) {
-                appender.beginRow();
-                for (int i = 0; i < columns.size(); i++) {
-                    append(appender, columns.get(i), rows, row, i);
-                }
-                appender.endRow();
-            }
-        }
-    }
-
-    private static void append(DuckDBAppender appender, Column of, TableRows rows, int row, int column)
-            throws SQLException {
-        if (of.kind().isText()) {
-            appender.append(rows.text(row, column));
-            return;
-        }
-        long value = rows.number(row, column);
-        if (value == TableRows.ABSENT) {
-            appender.appendNull();
-            return;
-        }
-        switch (of.kind()) {
-            case ID -> appender.append((int) value);
-            case FLAG -> appender.append(value != 0);
-            case DECIMAL -> appender.append(TableRows.decimal(value));
-            case WORD -> appender.append(of.words().get((int) value));
-            default -> appender.append(value);
-        }
+        new DuckDbRows(connection, rows, storedColumns(rows.table())).appendTo(CATALOG, schema);
     }
 
     @Override

@@ -25,7 +25,12 @@ import org.tallystick.codecs.schema.FieldDefinition;
 public final class EventRow {
     private static final List<ExportTable> TABLES = List.of(ExportTable.values());
     private static final Map<ExportTable, Map<String, Integer>> PLACES = new EnumMap<>(ExportTable.class);
-    private static final Map<ExportColumn, Integer[]> PLACES_BY_TABLE = new HashMap<>();
+
+    // By the ordinals of column and table. A reader of the live stream looks up dozens of columns for each event.
+    private static final Integer[][] NUMERIC_PLACES;
+    private static final Integer[][] ID_PLACES;
+    private static final Integer[][] TEXT_PLACES;
+    private static final Integer[][] WIDE_PLACES;
 
     static {
         for (ExportTable table : ExportTable.values()) {
@@ -36,10 +41,10 @@ public final class EventRow {
             }
             PLACES.put(table, places);
         }
-        bind(Numeric.values(), kind -> !kind.isText() && kind != ColumnKind.WORD);
-        bind(Id.values(), kind -> kind == ColumnKind.ID);
-        bind(Text.values(), kind -> kind == ColumnKind.TEXT || kind == ColumnKind.WORD);
-        bind(Wide.values(), ColumnKind::isWide);
+        NUMERIC_PLACES = bind(Numeric.values(), kind -> !kind.isText() && kind != ColumnKind.WORD);
+        ID_PLACES = bind(Id.values(), kind -> kind == ColumnKind.ID);
+        TEXT_PLACES = bind(Text.values(), kind -> kind == ColumnKind.TEXT || kind == ColumnKind.WORD);
+        WIDE_PLACES = bind(Wide.values(), ColumnKind::isWide);
         DataDictionary.fields().stream()
                 .filter(field -> field.export() != null)
                 .forEach(field -> placesOf(field.export(), kind -> true));
@@ -55,15 +60,11 @@ public final class EventRow {
     /** Takes the only row out of the rows. */
     public EventRow(TableRows rows) {
         table = rows.table();
-        List<Column> columns = table.columns();
         long numberBits = 0;
         long textBits = 0;
-        for (int i = 0; i < columns.size(); i++) {
-            if (columns.get(i).kind().isText()) {
-                textBits |= rows.text(0, i) == null ? 0 : 1L << i;
-            } else {
-                numberBits |= rows.number(0, i) == ABSENT ? 0 : 1L << i;
-            }
+        for (int i = table.columns().size() - 1; i >= 0; i--) {
+            textBits |= rows.text(0, i) == null ? 0 : 1L << i;
+            numberBits |= rows.number(0, i) == ABSENT ? 0 : 1L << i;
         }
         hasNumber = numberBits;
         hasText = textBits;
@@ -75,7 +76,7 @@ public final class EventRow {
         for (int i = 0; textBits != 0; textBits &= textBits - 1) {
             texts[i++] = rows.text(0, Long.numberOfTrailingZeros(textBits));
         }
-        rows.truncate(0);
+        rows.clear();
     }
 
     /** Reads what {@link #write} gave, in a release with the same tables. */
@@ -91,10 +92,10 @@ public final class EventRow {
         }
     }
 
-    private static void bind(ExportColumn[] columns, Predicate<ColumnKind> fits) {
-        for (ExportColumn column : columns) {
-            PLACES_BY_TABLE.put(column, placesOf(column.name().toLowerCase(Locale.ROOT), fits));
-        }
+    private static Integer[][] bind(ExportColumn[] columns, Predicate<ColumnKind> fits) {
+        return Arrays.stream(columns)
+                .map(column -> placesOf(column.name().toLowerCase(Locale.ROOT), fits))
+                .toArray(Integer[][]::new);
     }
 
     static Integer[] placesOf(String name, Predicate<ColumnKind> fits) {
@@ -134,32 +135,32 @@ public final class EventRow {
 
     /** The value of a column. Each {@code get} throws {@link IllegalArgumentException} if the row's table lacks it. */
     public long get(Numeric column) {
-        return numberAt(required(column));
+        return numberAt(required(NUMERIC_PLACES, column));
     }
 
     public int get(Id column) {
-        return (int) numberAt(required(column));
+        return (int) numberAt(required(ID_PLACES, column));
     }
 
     public String get(Text column) {
-        return textAt(required(column));
+        return textAt(required(TEXT_PLACES, column));
     }
 
     public BigInteger get(Wide column) {
-        return wideAt(required(column));
+        return wideAt(required(WIDE_PLACES, column));
     }
 
     /** For rows of several tables: each {@code find} reads NULL from a table that lacks the column. */
     public long find(Numeric column) {
-        return numberAt(place(column));
+        return numberAt(place(NUMERIC_PLACES, column));
     }
 
     public int find(Id column) {
-        return (int) numberAt(place(column));
+        return (int) numberAt(place(ID_PLACES, column));
     }
 
     public String find(Text column) {
-        return textAt(place(column));
+        return textAt(place(TEXT_PLACES, column));
     }
 
     public long find(FieldDefinition field) {
@@ -171,12 +172,12 @@ public final class EventRow {
         return PLACES.get(table).containsKey(field.export());
     }
 
-    private Integer place(ExportColumn column) {
-        return PLACES_BY_TABLE.get(column)[table.ordinal()];
+    private Integer place(Integer[][] places, Enum<?> column) {
+        return places[column.ordinal()][table.ordinal()];
     }
 
-    private Integer required(ExportColumn column) {
-        Integer place = place(column);
+    private Integer required(Integer[][] places, Enum<?> column) {
+        Integer place = place(places, column);
         if (place == null) {
             throw new IllegalArgumentException(table.tableName() + " has no column " + column);
         }

@@ -73,6 +73,7 @@ public sealed interface ExportColumn {
 
     /** An id or a small count, as an {@code int}; 0 for NULL. */
     enum Id implements ExportColumn {
+        CAUSE_SESSION_ID,
         ACCOUNT_ID,
         ASSET_ID,
         BASE_ASSET_ID,

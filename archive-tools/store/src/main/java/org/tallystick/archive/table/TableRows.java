@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.tallystick.codecs.schema.FieldKind;
 
-/** Rows of one table, kept and filled by column: texts as such, all else as numbers. The arrays are reused. */
+/** Rows of one table, kept and filled by column: texts as such, all else as numbers. The arrays are reused. A column has no array while all its values are NULL. */
 public final class TableRows {
     public static final long ABSENT = Long.MIN_VALUE;
 
@@ -15,23 +15,20 @@ public final class TableRows {
     private final List<Column> columns;
     private final long[][] numbers;
     private final String[][] texts;
+    private final List<TableRows> changedTables;
+    private boolean isChanged;
     private int capacity = FIRST_CAPACITY;
     private int count;
     private int committed;
     private int at;
 
-    TableRows(ExportTable table) {
+    /** The table adds itself to {@code changedTables} with its first row after a commit. */
+    TableRows(ExportTable table, List<TableRows> changedTables) {
         this.table = table;
+        this.changedTables = changedTables;
         this.columns = table.columns();
         this.numbers = new long[columns.size()][];
         this.texts = new String[columns.size()][];
-        for (int i = 0; i < columns.size(); i++) {
-            if (columns.get(i).kind().isText()) {
-                texts[i] = new String[capacity];
-            } else {
-                numbers[i] = new long[capacity];
-            }
-        }
     }
 
     public ExportTable table() {
@@ -44,12 +41,12 @@ public final class TableRows {
 
     /** Value of a column that holds no text: a word by its number, 1 for yes, {@link #ABSENT} for NULL. */
     public long number(int row, int column) {
-        return numbers[column][row];
+        return numbers[column] == null ? ABSENT : numbers[column][row];
     }
 
     /** Value of a column of text; null for NULL. */
     public String text(int row, int column) {
-        return texts[column][row];
+        return texts[column] == null ? null : texts[column][row];
     }
 
     /** Value of any column as text; null for NULL. */
@@ -69,6 +66,16 @@ public final class TableRows {
                 };
     }
 
+    /** Whether a column has more than one value; NULL counts as a value. */
+    public boolean varies(int column) {
+        if (count < 2) {
+            return false;
+        }
+        return numbers[column] == null
+                ? texts[column] != null && !Arrays.equals(texts[column], 0, count - 1, texts[column], 1, count)
+                : !Arrays.equals(numbers[column], 0, count - 1, numbers[column], 1, count);
+    }
+
     /** The number that a value of {@link ColumnKind#DECIMAL} stands for. */
     public static BigDecimal decimal(long value) {
         return BigDecimal.valueOf(value, FieldKind.DECIMALS);
@@ -81,16 +88,19 @@ public final class TableRows {
                 : decimal.movePointRight(FieldKind.DECIMALS).longValue();
     }
 
-    boolean hasGrown() {
-        return capacity > FIRST_CAPACITY;
+    /** Whether the arrays were made for far more rows than they hold. */
+    boolean isOversized() {
+        return capacity > Math.max(FIRST_CAPACITY, 8 * count);
     }
 
-    void truncate(int rows) {
-        count = rows;
+    void clear() {
+        count = 0;
+        committed = 0;
     }
 
     void commit() {
         committed = count;
+        isChanged = false;
     }
 
     void rollback() {
@@ -101,12 +111,16 @@ public final class TableRows {
         if (count == capacity) {
             capacity *= 2;
             for (int i = 0; i < columns.size(); i++) {
-                if (texts[i] == null) {
+                if (numbers[i] != null) {
                     numbers[i] = Arrays.copyOf(numbers[i], capacity);
-                } else {
+                } else if (texts[i] != null) {
                     texts[i] = Arrays.copyOf(texts[i], capacity);
                 }
             }
+        }
+        if (!isChanged) {
+            isChanged = true;
+            changedTables.add(this);
         }
         at = 0;
         return this;
@@ -114,13 +128,26 @@ public final class TableRows {
 
     /** Sets the next column to a number, a word's number, or {@link #ABSENT}. */
     public TableRows number(long value) {
-        numbers[at++][count] = value;
+        if (numbers[at] == null && value != ABSENT) {
+            numbers[at] = new long[capacity];
+            Arrays.fill(numbers[at], 0, count, ABSENT);
+        }
+        if (numbers[at] != null) {
+            numbers[at][count] = value;
+        }
+        at++;
         return this;
     }
 
     /** Sets the next column to a text; null is NULL. */
     public TableRows text(String value) {
-        texts[at++][count] = value;
+        if (texts[at] == null && value != null) {
+            texts[at] = new String[capacity];
+        }
+        if (texts[at] != null) {
+            texts[at][count] = value;
+        }
+        at++;
         return this;
     }
 

@@ -3,6 +3,7 @@ package org.tallystick.archive.table;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 import org.tallystick.archive.table.ExportColumn.Numeric;
 
@@ -15,7 +16,7 @@ class EventRowTest {
 
     @Test
     void shouldReadAColumnOfAnotherTableAsAbsentOnlyOnRequest() {
-        TableRows rows = new TableRows(ExportTable.INDEX_PRICES).begin();
+        TableRows rows = new TableRows(ExportTable.INDEX_PRICES, new ArrayList<>()).begin();
         rows.table().columns().forEach(column -> rows.number("price".equals(column.name()) ? 7 : 1));
         rows.end();
         EventRow row = new EventRow(rows);

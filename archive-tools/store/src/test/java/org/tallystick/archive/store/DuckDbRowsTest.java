@@ -1,0 +1,97 @@
+package org.tallystick.archive.store;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.archive.table.Column;
+import org.tallystick.archive.table.ColumnKind;
+import org.tallystick.archive.table.ExportOptions;
+import org.tallystick.archive.table.ExportTable;
+import org.tallystick.archive.table.RowBatch;
+import org.tallystick.archive.table.TableRows;
+import org.tallystick.testing.Seeded;
+
+/** A large batch goes through a temporary table, and must store exactly its values. */
+@Tag("slow")
+final class DuckDbRowsTest {
+    private static final List<String> TEXTS = List.of("", "NULL", "it's \"?\"); --", "a\0b", "\uFFFD", "007", " x ");
+    private static final long[] NUMBERS = {0, -1, 1, Long.MAX_VALUE, Long.MIN_VALUE + 1, 0xFFFF_FFFFL};
+
+    private final Random random = new Random(Seeded.seed(1));
+
+    @Test
+    void shouldStoreConstantAndVaryingColumnsOfEveryTable(@TempDir Path folder) throws SQLException {
+        try (RowStore store = RowStore.cache(folder.resolve("store.duckdb"))) {
+            store.open(ExportOptions.ALL);
+            RowBatch batch = new RowBatch(ExportOptions.ALL.tables());
+            for (ExportTable table : ExportOptions.ALL.tables()) {
+                fill(batch.rows(table));
+            }
+            store.write(batch);
+            for (ExportTable table : ExportOptions.ALL.tables()) {
+                assertStored(store, batch.rows(table));
+            }
+        }
+    }
+
+    private void fill(TableRows rows) {
+        List<Column> columns = rows.table().columns();
+        int[] constants = random.ints(columns.size(), -1000, 1000).toArray();
+        for (int row = 0; row < DuckDbRows.LEAST_STAGED_ROWS; row++) {
+            rows.begin().number(row);
+            for (int i = 1; i < columns.size(); i++) {
+                put(rows, columns.get(i), constants[i] < 0 ? random.nextInt(1000) : constants[i]);
+            }
+            rows.end();
+        }
+    }
+
+    private static void put(TableRows rows, Column column, int choice) {
+        boolean isNull = column.isOptional() && choice > 700;
+        if (column.kind().isText()) {
+            rows.text(isNull ? null : TEXTS.get(choice % TEXTS.size()));
+        } else if (isNull) {
+            rows.number(TableRows.ABSENT);
+        } else if (column.kind() == ColumnKind.WORD) {
+            int word = choice % column.words().size();
+            rows.number(column.words().get(word) == null ? column.words().size() - 1 : word);
+        } else {
+            rows.number(column.kind() == ColumnKind.TIME ? choice : NUMBERS[choice % NUMBERS.length]);
+        }
+    }
+
+    private static void assertStored(RowStore store, TableRows rows) throws SQLException {
+        List<Column> columns = rows.table().columns();
+        String query = columns.stream()
+                .map(column -> "CAST(" + column.storeName() + " AS TEXT)")
+                .collect(Collectors.joining(
+                        ", ", "SELECT ", " FROM " + rows.table().tableName() + " ORDER BY rowid"));
+        try (Statement statement = store.connection().createStatement();
+                ResultSet stored = statement.executeQuery(query + " LIMIT 200")) {
+            for (int row = 0; stored.next(); row++) {
+                for (int i = 0; i < columns.size(); i++) {
+                    assertEquals(expected(rows, row, i), stored.getString(i + 1), columns.get(i)::name);
+                }
+            }
+        }
+        assertEquals(
+                rows.count(),
+                store.number("SELECT count(*) FROM " + rows.table().tableName()));
+    }
+
+    private static String expected(TableRows rows, int row, int column) {
+        boolean isId = rows.table().columns().get(column).kind() == ColumnKind.ID;
+        return isId && rows.number(row, column) != TableRows.ABSENT
+                ? Integer.toString((int) rows.number(row, column))
+                : rows.shown(row, column);
+    }
+}
