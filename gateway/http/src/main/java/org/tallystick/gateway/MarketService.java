@@ -123,6 +123,7 @@ final class MarketService implements AutoCloseable {
                 new HistoryStore(folder, config.exchange() == null ? play() : follow(before), limits, config.log()));
         firstSeq = market.seq();
         store.want(firstSeq);
+        store.yieldTo(lag::eventSeq);
         routes.get("/openapi.json", RouteRole.PUBLIC, Scope.GATEWAY, call -> OpenApi.describe(routes))
                 .lenient()
                 .local();

@@ -11,11 +11,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.tallystick.archive.store.RowStore;
+import org.tallystick.archive.table.ExportOptions;
+import org.tallystick.archive.table.ExportTable;
+import org.tallystick.client.trading.Trader;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.testing.WebClient;
@@ -199,6 +204,39 @@ class OrderEntryTest {
                     later.get("/orders/by-client-id/a%2Fb%20%25%3Ci%3E").text("status", "fills/7/qty"));
         }
         assertNotEquals(first.get("orderID").asText(), bob.post(make, body).text("orderID"));
+    }
+
+    @Test
+    void shouldTradeAndFindOwnOrdersAfterAFloodWithoutTheHistory() {
+        String body = "{" + BID + ",'clientOrderID':'kept'}";
+        // The third gateway cannot open a database that is open here.
+        try (RowStore held = RowStore.at("duckdb:" + fixture.folder().resolve("history-2.duckdb"))) {
+            held.open(new ExportOptions(ExportTable.OF_EVENTS, TimeUnit.MINUTES.toNanos(1), 10));
+            try (Gateway behind = fixture.start(config -> config.window(100))) {
+                WebClient user = alice.at(behind.address());
+                JsonNode first = user.post(make, body).ok();
+                fixture.setUp(market -> {
+                    Trader flooder = market.participant("FLOODER").trader("FLOODER");
+                    for (int i = 0; i < 150; i++) {
+                        flooder.order("T" + assets).sell(10).limit(9_00).send();
+                        if (i >= 10) {
+                            flooder.order("T" + assets).buy(10).limit(9_00).send();
+                        }
+                    }
+                    flooder.await(() -> flooder.pendingRequests() == 0);
+                });
+
+                assertEquals(
+                        "503 HISTORY_UNAVAILABLE", user.get("/orders/ended").error());
+                assertEquals(
+                        "FILLED 10",
+                        user.get("/orders/" + first.get("orderID").asText()).text("status", "fills/9/qty"));
+                assertEquals("FILLED", user.get("/orders/by-client-id/kept").text("status"));
+                assertEquals(first, user.post(make, body).ok());
+                limit(user, "buy", 10, "9.5");
+                assertEquals("9.50", user.get(asset + "/data/LOBSnapshot").text("bids/0/price"));
+            }
+        }
     }
 
     @Test

@@ -7,6 +7,7 @@ import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.SessionCreatedDecoder;
 import org.tallystick.codecs.events.SessionRemovedDecoder;
+import org.tallystick.gateway.market.GatewayCommands;
 
 /** Leads from the log position in a report to the events of that command, for the last commands of all gateways. */
 public final class CommandTrail implements EventHandler {
@@ -38,7 +39,7 @@ public final class CommandTrail implements EventHandler {
         if (templateId == SessionCreatedDecoder.TEMPLATE_ID) {
             SessionCreatedDecoder session =
                     new SessionCreatedDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
-            if (session.name().startsWith(ExchangeLink.SESSION_PREFIX)) {
+            if (session.name().startsWith(GatewayCommands.SESSION_PREFIX)) {
                 ofGateways.add(session.sessionId());
             }
         } else if (templateId == SessionRemovedDecoder.TEMPLATE_ID) {

@@ -11,12 +11,13 @@ import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.market.GatewayCommands;
 import org.tallystick.gateway.market.MarketState;
 
 /** One participant's connection, which waits for each response in the caller's thread. */
 public final class DirectLink extends CommandLink implements AutoCloseable {
     /** The name of its session. */
-    public static final String SESSION = ExchangeLink.SESSION_PREFIX;
+    public static final String SESSION = GatewayCommands.SESSION_PREFIX;
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

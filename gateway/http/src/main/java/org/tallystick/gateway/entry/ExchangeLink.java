@@ -1,5 +1,7 @@
 package org.tallystick.gateway.entry;
 
+import static org.tallystick.gateway.market.GatewayCommands.SESSION_PREFIX;
+
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,7 +48,6 @@ import org.tallystick.gateway.market.Party;
 
 /** The gateway's connection to the exchange, on a thread that sleeps while no answer is due. Any thread may call it. */
 public final class ExchangeLink extends CommandLink implements RequestAuthenticator.Log, AutoCloseable {
-    static final String SESSION_PREFIX = "http";
     private static final long LEAST_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
     private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long CHECK_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);

@@ -60,7 +60,7 @@ public final class HistoryStore implements AutoCloseable {
 
     private static final ExportOptions OPTIONS =
             new ExportOptions(ExportTable.OF_EVENTS, TimeUnit.MINUTES.toNanos(1), BOOK_DEPTH);
-    private static final int BATCH_EVENTS = 20_000;
+
     private static final int MAX_QUERIES = 32;
     private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long FLUSH_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
@@ -87,6 +87,7 @@ public final class HistoryStore implements AutoCloseable {
     private Path file;
     private FileChannel claim;
     private StoreQueries queries;
+    private volatile LongSupplier liveSeq = () -> 0;
     private volatile long storedSeq = -1;
     private volatile ExportException damage;
 
@@ -197,6 +198,11 @@ public final class HistoryStore implements AutoCloseable {
 
     private Path beside(String suffix) {
         return file.resolveSibling(file.getFileName() + suffix);
+    }
+
+    /** Lets the store yield the CPU to a live market, whose last event the supplier returns. */
+    public void yieldTo(LongSupplier marketSeq) {
+        liveSeq = marketSeq;
     }
 
     /** Has the rows up to an event written as soon as they are read. */
@@ -382,44 +388,55 @@ public final class HistoryStore implements AutoCloseable {
             deleteOld(retention, batch.checkpoint().engineTimeNs());
             onSound();
         });
-        try (ExportFeed feed = new ExportFeed(OPTIONS, names, from, sink, BATCH_EVENTS)
+        try (ExportFeed feed = new ExportFeed(OPTIONS, names, from, sink, ExportFeed.LIVE_BATCH_EVENTS)
                         .resume(origin.canSeek ? store.books() : null, log);
                 EventSource source = read(feed, names);
                 Pulse pulse = Pulse.open()) {
             if (!verify(feed, source, from)) {
                 return;
             }
-            long flushedNs = System.nanoTime();
-            long parkNs = PARK_NS;
-            while (!worker.isClosed()) {
-                if (damage != null) {
-                    throw damage;
-                }
-                pulse.beat(false);
-                int work = source.poll().getAsInt();
-                boolean isWanted = wantedSeq.get() > storedSeq;
-                if (work == 0) {
-                    boolean isRecovering = writeFailure != null || lacksEvents;
-                    if (isRecovering
-                            && feed.reached().lastSeq() == storedSeq
-                            && source.isIdleAtEnd().getAsBoolean()) {
-                        onSound();
-                    }
-                    if (isRecovering
-                            || isWanted && feed.reached().lastSeq() >= wantedSeq.get()
-                            || System.nanoTime() - flushedNs > FLUSH_INTERVAL_NS) {
-                        feed.flush();
-                        flushedNs = System.nanoTime();
-                    }
-                    LockSupport.parkNanos(wantedSeq.get() > storedSeq ? PARK_NS / 10 : parkNs);
-                }
-                parkNs = work > 0 ? PARK_NS : Math.min(IDLE_PARK_NS, 2 * parkNs);
-            }
+            follow(feed, source, pulse);
             feed.finish();
         } catch (ContradictingNodesException e) {
             throw new ExportException("it is of a diverged history: " + e.getMessage(), e);
         } finally {
             publish(-1, () -> {});
+        }
+    }
+
+    private void follow(ExportFeed feed, EventSource source, Pulse pulse) {
+        long flushedNs = System.nanoTime();
+        long parkNs = PARK_NS;
+        HistoryPace pace = new HistoryPace(() -> liveSeq.getAsLong(), HistoryPace::machineLoad, flushedNs);
+        while (!worker.isClosed()) {
+            if (damage != null) {
+                throw damage;
+            }
+            pulse.beat(false);
+            int work = source.poll().getAsInt();
+            boolean isWanted = wantedSeq.get() > storedSeq;
+            long missingEvents = wantedSeq.get() - feed.reached().lastSeq();
+            if (isWanted && missingEvents <= 0) {
+                // A busy stream has no idle moment.
+                feed.flush();
+            } else if (!isWanted || missingEvents > ExportFeed.LIVE_BATCH_EVENTS) {
+                // Only a query that is nearly served ends the pauses, so no client can prevent them.
+                pause(pace.pauseNs(System.nanoTime()));
+            }
+            if (work == 0) {
+                boolean isRecovering = writeFailure != null || lacksEvents;
+                if (isRecovering
+                        && feed.reached().lastSeq() == storedSeq
+                        && source.isIdleAtEnd().getAsBoolean()) {
+                    onSound();
+                }
+                if (isRecovering || System.nanoTime() - flushedNs > FLUSH_INTERVAL_NS) {
+                    feed.flush();
+                    flushedNs = System.nanoTime();
+                }
+                LockSupport.parkNanos(wantedSeq.get() > storedSeq ? PARK_NS / 10 : parkNs);
+            }
+            parkNs = work > 0 ? PARK_NS : Math.min(IDLE_PARK_NS, 2 * parkNs);
         }
     }
 

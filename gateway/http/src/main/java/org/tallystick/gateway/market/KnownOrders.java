@@ -27,6 +27,10 @@ final class KnownOrders {
         private long orderId;
         OrderInfo order;
         PublicBook.Entry displayed;
+
+        /** Whether the owner has entered or changed the order through an HTTP gateway. */
+        boolean isOfGateway;
+
         final List<OwnFill> fills = new ArrayList<>(0);
         private final List<ClientName> names = new ArrayList<>(0);
     }
@@ -61,6 +65,9 @@ final class KnownOrders {
     private final Long2ObjectHashMap<Known> byId = new Long2ObjectHashMap<>();
     private final Map<ClientName, Known> byName = new HashMap<>();
     private final ArrayDeque<Known> ended = new ArrayDeque<>();
+
+    /** Orders of HTTP clients that have left the window. They stay longer for the reason of {@link GatewayCommands}. */
+    private final ArrayDeque<Known> endedOfGateways = new ArrayDeque<>();
     /** A bit for the hash of each text id ever used: 4 MiB that spare the store most questions about unknown ones. */
     private final BitSet usedNames = new BitSet(1 << NAME_HASH_BITS);
 
@@ -130,6 +137,17 @@ final class KnownOrders {
 
     private void dropOldest() {
         Known oldest = ended.remove();
+        if (oldest.isOfGateway) {
+            endedOfGateways.add(oldest);
+            if (endedOfGateways.size() <= endedKept / 5) {
+                return;
+            }
+            oldest = endedOfGateways.remove();
+        }
+        forget(oldest);
+    }
+
+    private void forget(Known oldest) {
         byId.remove(oldest.orderId);
         oldest.names.forEach(name -> byName.remove(name, oldest));
     }
@@ -137,7 +155,7 @@ final class KnownOrders {
     void dropUpTo(long seq) {
         while (!ended.isEmpty() && ended.peek().order.last().seq() <= seq) {
             isCut = true;
-            dropOldest();
+            forget(ended.remove());
         }
     }
 

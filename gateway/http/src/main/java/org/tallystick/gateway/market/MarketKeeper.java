@@ -32,7 +32,7 @@ public final class MarketKeeper implements AutoCloseable {
     private static final int WINDOWS_A_SAVE = 4;
 
     /** Saving takes at most one part in so many of the time. */
-    private static final int SAVE_SHARE = 20;
+    private static final int SAVE_SHARE = 100;
 
     /** The served market waits while the other one reads so many last events. */
     private static final int LAST_EVENTS = 1_000;

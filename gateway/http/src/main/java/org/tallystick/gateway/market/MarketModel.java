@@ -84,6 +84,7 @@ final class MarketModel {
     private final Recent.Room mmpRoom;
     private final Recent.Room stepRoom;
     private final Recent<Step> steps;
+    private final GatewayCommands gatewayCommands;
     private final List<KnownOrders.Known> touchedOrders = new ArrayList<>();
     private final List<AssetMarket> touchedAssets = new ArrayList<>();
     private long definedSeq;
@@ -101,6 +102,7 @@ final class MarketModel {
         mmpRoom = new Recent.Room(window);
         stepRoom = new Recent.Room(window);
         steps = new Recent<>(stepRoom, 0, step -> step.event.seq());
+        gatewayCommands = new GatewayCommands(window / 5);
         orders = new KnownOrders(window / 2);
         money = new MoneyModel(this, replica.ledger());
         replica.ledger().subscribe(money);
@@ -136,8 +138,10 @@ final class MarketModel {
                 money.onOwner(row.get(Id.ACCOUNT_ID), owner);
             }
             case GenesisAppliedDecoder.TEMPLATE_ID -> genesis = row;
-            case SessionCreatedDecoder.TEMPLATE_ID ->
+            case SessionCreatedDecoder.TEMPLATE_ID -> {
                 portfolios.get(row.get(Id.PARTICIPANT_ID)).sessions.put(row.get(Id.SESSION_ID), row.get(Text.NAME));
+                gatewayCommands.onSessionCreated(row);
+            }
             default -> {
                 // No other event defines anything.
             }
@@ -195,6 +199,7 @@ final class MarketModel {
                     SessionRemovedDecoder event =
                             new SessionRemovedDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
                     portfolios.get(event.participantId()).sessions.remove(event.sessionId());
+                    gatewayCommands.onSessionRemoved(event.sessionId());
                 }
             }
             case CONTROLS -> onControl(row, templateId);
@@ -206,8 +211,14 @@ final class MarketModel {
             }
         }
         if (steps.lastSeq() < row.seq()) {
-            steps.add(new Step(row, null, seq + 1));
+            add(new Step(row, null, seq + 1));
         }
+    }
+
+    /** Returns what {@link GatewayCommands#onStep} does. */
+    private boolean add(Step step) {
+        steps.add(step);
+        return gatewayCommands.onStep(step);
     }
 
     private void onControl(EventRow row, int templateId) {
@@ -279,7 +290,7 @@ final class MarketModel {
         if (known.order.accountId() != Contract.HOUSE) {
             portfolios.get(known.order.participantId()).onOrder(known.order);
         }
-        steps.add(new Step(known.order.last(), known.order, seq + 1));
+        known.isOfGateway |= add(new Step(known.order.last(), known.order, seq + 1));
     }
 
     private AssetMarket touch(EventRow row) {
@@ -501,6 +512,11 @@ final class MarketModel {
 
     /** The steps of the transaction with an event; null where they are not all kept. */
     List<Step> transaction(long eventSeq) {
+        List<Step> recent = transaction(steps, eventSeq);
+        return recent == null ? gatewayCommands.transaction(eventSeq) : recent;
+    }
+
+    static List<Step> transaction(Recent<Step> steps, long eventSeq) {
         List<Step> at = steps.after(eventSeq - 1, 1);
         if (at.isEmpty() || !steps.hasAllAfter(Math.min(eventSeq, at.get(0).firstSeq) - 1)) {
             return null;
