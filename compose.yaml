@@ -11,6 +11,12 @@ x-process: &process
   # DuckDB unpacks its library here, and loads it.
   tmpfs: ["/tmp:exec,mode=1777"]
 
+# For a backup, a sealer or an export that you add: a tenth of the CPU weight of the services that trade.
+x-background: &background
+  <<: *process
+  cpu_shares: 102
+  restart: unless-stopped
+
 x-node: &node
   <<: *process
   command: ["node", "run", "/keys/node.properties"]

@@ -507,6 +507,8 @@
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
               <TALLYSTICK_WARM_UP>off</TALLYSTICK_WARM_UP>
+              <!-- The other test process saturates the machine, and tests would wait long for a part in the background. -->
+              <TALLYSTICK_PRIORITIES>off</TALLYSTICK_PRIORITIES>
             </environmentVariables>
             <systemPropertyVariables>
               <tallystick.root>${tallystick.root}</tallystick.root>
@@ -718,7 +720,7 @@
         </property>
       </activation>
       <properties>
-        <shared.classes.jvm>"-XX:SharedArchiveFile=${test.installed}/classes.jsa" -Xlog:cds*=off -XX:CompileThresholdScaling=3</shared.classes.jvm>
+        <shared.classes.jvm>"-XX:SharedArchiveFile=${test.installed}/classes.jsa" -Xlog:cds*=off -XX:CompileThresholdScaling=3 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0</shared.classes.jvm>
       </properties>
     </profile>
     <profile>

@@ -33,6 +33,11 @@ enum PartKind {
         return this == HTTP || this == FIX || this == BINARY || this == RELAY;
     }
 
+    /** Whether no order and no live market data depends on this kind of part. */
+    boolean isBackground() {
+        return this == BACKUP || this == SEAL || this == EXPORT;
+    }
+
     @Override
     public String toString() {
         return Wording.word(this);

@@ -150,6 +150,7 @@ final class VenueUpCommand extends VenueJob {
         due.addAll(setUp(desk));
         continueBackups();
         startServers(due);
+        lowerPriorities();
         if (hasNewShards) {
             warn("new shards lack the customers and assets. 'tally shards check' prints the commands that add them");
         }
@@ -168,6 +169,15 @@ final class VenueUpCommand extends VenueJob {
         }
         Stream.ofNullable(adviceOn(venue.siteState())).forEach(this::report);
         return ExitCodes.DONE;
+    }
+
+    /** Only once the parts are ready, because a start at a low priority would be slow on a busy machine. */
+    private void lowerPriorities() throws IOException {
+        if (!"off".equals(System.getenv(BackgroundPriority.VARIABLE))) {
+            running().stream()
+                    .filter(each -> each.kind().isBackground())
+                    .forEach(each -> BackgroundPriority.lower(each.handle()));
+        }
     }
 
     /** Other parts read purged events from the backup, so it must have left a lost history before they start. */

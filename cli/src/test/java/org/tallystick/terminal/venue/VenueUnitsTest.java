@@ -88,6 +88,41 @@ final class VenueUnitsTest {
     }
 
     @Test
+    void shouldLowerOnlyTheUnitsThatNoOrderDependsOn() throws IOException {
+        install();
+
+        for (String part : List.of("export", "shard-0-backup", "shard-1-seal")) {
+            assertEquals("10 10", setting(part, "CPUWeight") + " " + setting(part, "IOWeight"), part);
+        }
+        for (String part :
+                List.of("http-0", "binary-0", "relay", "shard-0-node-0", "shard-0-feed-0", "shard-0-fix-0")) {
+            assertEquals("", setting(part, "CPUWeight") + setting(part, "Nice"), part);
+        }
+    }
+
+    @Test
+    @Tag("process")
+    void shouldLowerThePriorityOfAProcessAndOfItsSession() throws Exception {
+        Stream.of("setsid", "renice", "ionice").forEach(VenueUnitsTest::assumeInstalled);
+        Process part = new ProcessBuilder("setsid", "sh", "-c", "echo started; read -r end").start();
+        try {
+            assertEquals("started", part.inputReader().readLine());
+
+            BackgroundPriority.lower(part.toHandle());
+
+            Path folder = Path.of("/proc/" + part.pid());
+            Path session = folder.resolve("autogroup");
+            assertTrue(Integer.parseInt(Files.readString(folder.resolve("stat")).split(" ")[18]) >= 10);
+            assertTrue(Files.notExists(session)
+                    || Files.readString(session).strip().endsWith("nice 10"));
+            assertEquals(
+                    "best-effort: prio 7\n", run(new ProcessBuilder("ionice", "-p", Long.toString(part.pid())), 0));
+        } finally {
+            part.destroy();
+        }
+    }
+
+    @Test
     @Tag("process")
     void shouldBeRatedFourOrBetterAlsoInTheManual() throws Exception {
         assumeInstalled("systemd-analyze");
