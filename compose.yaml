@@ -38,7 +38,7 @@ x-node: &node
     start_period: 2m
 
 x-node-environment: &node-environment
-  TALLY_JAVA_OPTS: -Xms256m -Xmx4g -XX:+UseSerialGC
+  TALLY_JAVA_OPTS: -Xmx4g
   TALLYSTICK_FOLDER: /data/node
   TALLYSTICK_MEMBERS: node-0:20000,node-1:20000,node-2:20000
   TALLYSTICK_OPEN_NETWORK: "true"

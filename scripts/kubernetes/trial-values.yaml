@@ -1,7 +1,7 @@
 # The trial runs all pods on two cores.
 node:
   heap: 512m
-  javaOptions: -XX:+UseSerialGC -XX:TieredStopAtLevel=1
+  javaOptions: -XX:TieredStopAtLevel=1
   settings: {heartbeatTimeout: 2s, diskWarning: 0}
 gateway: {heap: 384m}
 fix: {replicas: 1, heap: 256m}

@@ -41,9 +41,8 @@ node:
   # Members of each shard. It is fixed at the first installation.
   replicas: 3
   heap: 4g
-  javaOptions: >-
-    -Xms256m -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:GuaranteedSafepointInterval=0
-    -XX:PretenureSizeThreshold=1m -XX:+UseTransparentHugePages --add-opens=java.base/sun.nio.ch=ALL-UNNAMED
+  # `tally` gives a node its JVM flags. These come later, and so override them.
+  javaOptions: ""
   # Settings of docs/reference/settings.md, such as `heartbeatTimeout: 2s`.
   settings:
     # Fits a link of 1,400 bytes. `javaOptions` below has the same for the clients.

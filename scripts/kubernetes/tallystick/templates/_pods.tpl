@@ -83,7 +83,7 @@ args: {{ concat .args (.values.extraArgs | default list) | toJson }}
 {{- end }}
 env:
   - name: TALLY_JAVA_OPTS
-    value: {{ .values.javaOptions | default $values.javaOptions }}{{ with .values.heap }} -Xmx{{ . }}{{ end }}
+    value: {{ ternary .values.javaOptions $values.javaOptions (hasKey .values "javaOptions") }}{{ with .values.heap }} -Xmx{{ . }}{{ end }}
   {{- if include "tallystick.backupShards" . | fromJsonArray }}
   - {name: TALLY_BACKUP, value: "/backups/{shard}/backup"}
   {{- end }}

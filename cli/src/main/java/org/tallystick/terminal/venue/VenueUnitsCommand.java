@@ -160,11 +160,6 @@ final class VenueUnitsCommand extends VenueJob {
                 "-Xmx" + venue.file.heap(part.kind()), PartProcess.flag(venue, part) + PartProcess.UNIT_SUFFIX));
         List<String> environment = new ArrayList<>();
         if (part.isNode()) {
-            flags.addAll(List.of(
-                    "-Xms256m",
-                    "-XX:+UnlockDiagnosticVMOptions",
-                    "-XX:GuaranteedSafepointInterval=0",
-                    "-XX:+UseTransparentHugePages"));
             flags.addAll(venue.nodeFlags(part.shard()));
             // A node that has lost its data must not begin a new exchange.
             NodeSettings.Key key = NodeSettings.Key.WHEN_EMPTY;

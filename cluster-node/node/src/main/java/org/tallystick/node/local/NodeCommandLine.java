@@ -10,13 +10,19 @@ import java.util.Locale;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.node.driver.KnownSenders;
 
-/** The command that runs a node in a JVM like this one's, in a session of its own. */
+/**
+ * The command that runs a node in a JVM like this one's, in a session of its own. The launcher, {@code scripts/tally},
+ * gives {@code node run} the same flags, and a test compares the two.
+ */
 final class NodeCommandLine {
+    /** One thread that collects, on a machine whose cores the nodes need themselves. */
+    private static final String COLLECTOR = "-XX:+UseSerialGC";
+
     /**
-     * One thread that collects, on a machine whose cores the nodes need themselves. Nearly all that a growing state
-     * allocates survives, so the size of the young generation bounds a pause.
+     * Nearly all that a growing state allocates survives, so with the serial or the parallel collector, the size of the
+     * young generation bounds a pause.
      */
-    private static final List<String> COLLECTOR = List.of("-XX:+UseSerialGC", "-XX:NewRatio=4", "-XX:MaxNewSize=16m");
+    private static final List<String> YOUNG_GENERATION = List.of("-XX:NewRatio=4", "-XX:MaxNewSize=16m");
 
     /**
      * No stop of all threads once a second
@@ -61,7 +67,10 @@ final class NodeCommandLine {
         command.addAll(JvmFlags.REQUIRED);
         command.add(KnownSenders.FLAG);
         if (flags.stream().noneMatch(NodeCommandLine::isCollector)) {
-            command.addAll(COLLECTOR);
+            command.add(COLLECTOR);
+        }
+        if (command.contains(COLLECTOR) || flags.contains(COLLECTOR) || flags.contains("-XX:+UseParallelGC")) {
+            command.addAll(YOUNG_GENERATION);
         }
         command.addAll(FLAGS);
         if (hasHugePagesOnRequest()) {
