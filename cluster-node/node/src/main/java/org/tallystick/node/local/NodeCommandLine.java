@@ -56,6 +56,10 @@ final class NodeCommandLine {
         command.addAll(host.launcher());
         List<String> all = new ArrayList<>(flags);
         all.addAll(host.jvmFlags());
+        // The other servers that name a collector keep its usual young generation.
+        if (all.contains(COLLECTOR) || all.contains("-XX:+UseParallelGC")) {
+            all.addAll(0, YOUNG_GENERATION);
+        }
         command.addAll(java(program, heap, all, List.of(settings.toString())));
         return command;
     }
@@ -68,8 +72,6 @@ final class NodeCommandLine {
         command.add(KnownSenders.FLAG);
         if (flags.stream().noneMatch(NodeCommandLine::isCollector)) {
             command.add(COLLECTOR);
-        }
-        if (command.contains(COLLECTOR) || flags.contains(COLLECTOR) || flags.contains("-XX:+UseParallelGC")) {
             command.addAll(YOUNG_GENERATION);
         }
         command.addAll(FLAGS);
