@@ -46,6 +46,9 @@ final class FeedState implements EventHandler {
     /** Length and topic, before each waiting event. */
     private static final int PREFIX = 2 * Integer.BYTES;
 
+    /** A larger buffer of waiting events is freed after its transaction. Only a sweep of a whole book needs one. */
+    private static final int MOST_KEPT_BYTES = 16 << 20;
+
     final UnsafeBuffer firstFrame = new UnsafeBuffer(new byte[FrameHeaderDecoder.BLOCK_LENGTH]);
     final FrameHeaderDecoder transaction = new FrameHeaderDecoder()
             .wrap(firstFrame, 0, FrameHeaderDecoder.BLOCK_LENGTH, FrameHeaderDecoder.SCHEMA_VERSION);
@@ -251,6 +254,9 @@ final class FeedState implements EventHandler {
                     waiting,
                     at + PREFIX,
                     length);
+        }
+        if (waiting.capacity() > MOST_KEPT_BYTES) {
+            waiting.wrap(new byte[0]);
         }
         publish();
         isApplying = false;

@@ -276,11 +276,18 @@ public final class KeptOrders {
             counts.put(in.getLong(), in.getLong());
         }
         for (int left = in.getInt(); left > 0; left--) {
-            Live live = open(state.market.order(in.getLong()));
-            live.entry = new KeptEvent(in);
-            live.change = readOptional(in);
+            ReplicaOrder order = state.market.order(in.getLong());
+            order.keptSlot = slots.read(in);
+            if (order.keptSlot == KeptSlots.NONE) {
+                open(order).entry = new KeptEvent(in);
+            }
+            KeptEvent change = readOptional(in);
+            if (change != null) {
+                open(order).change = change;
+            }
             long trades = in.getLong();
             if (trades > 0) {
+                Live live = open(order);
                 live.trades = new Trades();
                 live.trades.count = trades;
                 Arrays.setAll(live.trades.notional.words, i -> in.getLong());

@@ -47,6 +47,17 @@ final class KeptSlots {
         buffer.getBytes(offset, page.array(), at + EVENT, length);
     }
 
+    /** Takes a saved event into a new slot. Returns {@link #NONE}, and reads nothing, if the event is too long. */
+    int read(ByteBuffer in) {
+        int length = FRAME + in.getInt(in.position() + LENGTH);
+        if (length > SLOT_LENGTH) {
+            return NONE;
+        }
+        int slot = allocate();
+        in.get(pageOf(slot).array(), offsetOf(slot), length);
+        return slot;
+    }
+
     KeptEvent get(int slot) {
         return new KeptEvent(pageOf(slot).position(offsetOf(slot)));
     }

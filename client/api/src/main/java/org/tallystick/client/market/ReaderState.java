@@ -4,10 +4,10 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -91,14 +91,22 @@ public final class ReaderState {
      * @throws IllegalArgumentException where the bytes are damaged
      */
     public static ReaderState restore(byte[] saved) {
-        byte[] feed = feedOf(saved);
-        ReaderState restored = new ReaderState(MarketFeed.restore(feed));
-        ByteBuffer in = ByteBuffer.wrap(saved).position(FEED_OFFSET + feed.length);
+        return restoreFrom(ByteBuffer.wrap(saved));
+    }
+
+    /**
+     * {@return the same from a buffer, such as a mapped file} The state keeps no reference to the buffer.
+     *
+     * @param saved has the snapshot from index 0 to its limit
+     */
+    public static ReaderState restoreFrom(ByteBuffer saved) {
+        ReaderState restored = new ReaderState(MarketFeed.restore(feedIn(saved)));
+        ByteBuffer in = saved.duplicate().position(FEED_OFFSET + saved.getInt(Long.BYTES));
         restored.packets.packetSeq = in.getLong();
         restored.packets.timeNs = in.getLong();
         restored.kept.read(in);
         new ViewUpdates(restored.state)
-                .applyItems(new UnsafeBuffer(saved), in.position(), saved.length - Integer.BYTES);
+                .applyItems(new UnsafeBuffer(saved), in.position(), saved.limit() - Integer.BYTES);
         // Only these events have the version of the rules in a snapshot that an older release saved after an upgrade.
         restored.kept.replay((seq, topic, templateId, buffer, offset, length) -> {
             if (templateId == RulesUpgradedDecoder.TEMPLATE_ID) {
@@ -118,14 +126,24 @@ public final class ReaderState {
      * @throws IllegalArgumentException where the bytes are damaged
      */
     public static byte[] feedOf(byte[] saved) {
-        if (saved.length < FEED_OFFSET || ByteBuffer.wrap(saved).getLong() != MARK) {
+        return feedIn(ByteBuffer.wrap(saved));
+    }
+
+    /**
+     * {@return the same from a buffer}
+     *
+     * @param saved has the snapshot from index 0 to its limit
+     */
+    public static byte[] feedIn(ByteBuffer saved) {
+        if (saved.limit() < FEED_OFFSET || saved.getLong(0) != MARK) {
             throw new IllegalArgumentException("this is not a saved snapshot, or one of another release");
         }
         if (!SavedFeed.matchesChecksum(saved)) {
             throw new IllegalArgumentException("the saved snapshot does not match its checksum");
         }
-        return Arrays.copyOfRange(
-                saved, FEED_OFFSET, FEED_OFFSET + ByteBuffer.wrap(saved).getInt(Long.BYTES));
+        byte[] feed = new byte[saved.getInt(Long.BYTES)];
+        saved.get(FEED_OFFSET, feed);
+        return feed;
     }
 
     /**
@@ -283,13 +301,26 @@ public final class ReaderState {
 
     /** {@return bytes for {@link #restore}} It takes time in proportion to the live state. */
     public byte[] save() {
-        byte[] savedFeed = feed.save();
-        // The kept events of an order take about three times as much as the order.
-        SavedBytes bytes = new SavedBytes(Math.max(savedFeed.length, 4 * savedFeed.length));
+        return write(new SavedBytes(null)).toArray();
+    }
+
+    /**
+     * Writes the same bytes to a stream, without holding them all.
+     *
+     * @param out stays open
+     * @throws UncheckedIOException if the stream fails
+     */
+    public void save(OutputStream out) {
+        write(new SavedBytes(out));
+    }
+
+    private SavedBytes write(SavedBytes bytes) {
+        state.checkBetweenTransactions();
+        SavedBytes savedFeed = SavedFeed.collect(state, FeedState.WHOLE_MARKET, Rules.NEWEST.schemaVersion());
         try (DataOutputStream out = bytes.asData()) {
             out.writeLong(MARK);
-            out.writeInt(savedFeed.length);
-            out.write(savedFeed);
+            out.writeInt(savedFeed.length());
+            savedFeed.moveTo(out);
             out.writeLong(packets.packetSeq);
             out.writeLong(packets.timeNs);
             kept.write(out);
@@ -297,9 +328,10 @@ public final class ReaderState {
             PublicItems days = new PublicItems();
             state.market.books().forEach(days::day);
             out.write(days.between(0, days.length()).byteArray(), 0, days.length());
+            bytes.finish();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return bytes.withChecksum();
+        return bytes;
     }
 }

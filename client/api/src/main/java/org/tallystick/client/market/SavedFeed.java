@@ -64,10 +64,14 @@ final class SavedFeed {
 
     /** The same for a reader of a schema version. */
     static byte[] write(FeedState state, int viewer, int version) {
+        return collect(state, viewer, version).toArray();
+    }
+
+    static SavedBytes collect(FeedState state, int viewer, int version) {
         boolean isWhole = viewer == FeedState.WHOLE_MARKET;
         IntPredicate isOwn =
                 accountId -> isWhole || state.names.account(accountId).participantId() == viewer;
-        SavedBytes bytes = new SavedBytes(0);
+        SavedBytes bytes = new SavedBytes(null);
         try (DataOutputStream out = bytes.asData()) {
             put(out, MARK, state.seq, isWhole ? state.runningHash : 0, state.timeNs, state.logPosition);
             put(out, isWhole ? state.position : 0, viewer);
@@ -117,10 +121,11 @@ final class SavedFeed {
                 out.writeLong(LEDGER);
                 state.market.ledger().save(out, viewer, version);
             }
+            bytes.finish();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return bytes.withChecksum();
+        return bytes;
     }
 
     private static boolean isFor(int participantId, byte[] definition) {
@@ -131,10 +136,11 @@ final class SavedFeed {
     }
 
     /** Whether bytes end with the CRC-32 of the rest. */
-    static boolean matchesChecksum(byte[] bytes) {
+    static boolean matchesChecksum(ByteBuffer bytes) {
+        int end = bytes.limit() - Integer.BYTES;
         CRC32 crc = new CRC32();
-        crc.update(bytes, 0, bytes.length - Integer.BYTES);
-        return ByteBuffer.wrap(bytes).getInt(bytes.length - Integer.BYTES) == (int) crc.getValue();
+        crc.update(bytes.slice(0, end));
+        return bytes.getInt(end) == (int) crc.getValue();
     }
 
     private static boolean hasMark(byte[] bytes) {
@@ -144,7 +150,7 @@ final class SavedFeed {
 
     /** Where a reader goes on after a saved state of the whole market; null for none, or one that is damaged. */
     static Checkpoint checkpointOf(byte[] bytes) {
-        if (bytes == null || !hasMark(bytes) || !matchesChecksum(bytes)) {
+        if (bytes == null || !hasMark(bytes) || !matchesChecksum(ByteBuffer.wrap(bytes))) {
             return null;
         }
         LongBuffer place = ByteBuffer.wrap(bytes).position(Long.BYTES).asLongBuffer();
@@ -155,7 +161,7 @@ final class SavedFeed {
         if (!hasMark(bytes)) {
             throw new IllegalArgumentException("this is not a saved feed, or one of another release");
         }
-        if (!matchesChecksum(bytes)) {
+        if (!matchesChecksum(ByteBuffer.wrap(bytes))) {
             throw new IllegalArgumentException("the saved feed does not match its checksum");
         }
         return ByteBuffer.wrap(bytes);

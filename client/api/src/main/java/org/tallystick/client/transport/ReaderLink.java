@@ -24,8 +24,10 @@ import org.tallystick.codecs.internal.Sleeper;
  */
 @InternalApi
 public final class ReaderLink implements AutoCloseable {
+    /** The longest content that a reader accepts. */
+    public static final int MAX_FRAME_LENGTH = 1 << 30;
+
     private static final int PREFIX = ReaderPrefixDecoder.BLOCK_LENGTH;
-    private static final int MAX_FRAME_LENGTH = 1 << 30;
     private static final int USUAL_LENGTH = 1 << 17;
 
     // Either is null.
@@ -78,10 +80,14 @@ public final class ReaderLink implements AutoCloseable {
     /** The bytes of a frame, for either side. */
     public static ByteBuffer frame(ReaderFrame kind, byte[] content) {
         return newBuffer(PREFIX + content.length)
-                .putInt(content.length)
-                .put((byte) kind.value())
+                .put(prefix(kind, content.length))
                 .put(content)
                 .flip();
+    }
+
+    /** The bytes before a frame's content. */
+    public static ByteBuffer prefix(ReaderFrame kind, int length) {
+        return newBuffer(PREFIX).putInt(length).put((byte) kind.value()).flip();
     }
 
     private static ByteBuffer newBuffer(int length) {

@@ -2,7 +2,11 @@ package org.tallystick.gateway.feed;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
@@ -20,6 +24,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.tallystick.client.market.ReaderState;
@@ -77,7 +82,7 @@ final class FeedFolder implements AutoCloseable {
         hasBegun = true;
         for (Path file : List.of(newer, older)) {
             try {
-                ReaderState state = ReaderState.restore(Files.readAllBytes(file));
+                ReaderState state = read(file, ReaderState::restoreFrom);
                 readStart();
                 return state;
             } catch (NoSuchFileException e) {
@@ -93,12 +98,24 @@ final class FeedFolder implements AutoCloseable {
         return null;
     }
 
+    /** Maps the file, because a snapshot is nearly as large as the state that it restores. */
+    private static <T> T read(Path file, Function<ByteBuffer, T> reader) throws IOException {
+        try (FileChannel channel = FileChannel.open(file)) {
+            MappedByteBuffer bytes = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
+            try {
+                return reader.apply(bytes);
+            } finally {
+                IoUtil.unmap(bytes);
+            }
+        }
+    }
+
     /** The newest saved feed that includes no later event than this; else null. For any thread. */
     @SuppressWarnings("PMD.ReturnEmptyCollectionRatherThanNull") // The bytes are one value.
     byte[] savedFeed(long greatestSeq) {
         for (Path file : List.of(newer, older)) {
             try {
-                byte[] feed = ReaderState.feedOf(Files.readAllBytes(file));
+                byte[] feed = read(file, ReaderState::feedIn);
                 if (ReaderState.seqOf(feed) <= greatestSeq) {
                     return feed;
                 }
@@ -155,25 +172,70 @@ final class FeedFolder implements AutoCloseable {
         return !saving.isDone();
     }
 
-    /** Writes the state between two other steps, on another thread. */
-    void save(Runnable before, byte[] state, Runnable afterwards) {
+    /**
+     * Writes a draft of the snapshot at once, so that the heap never holds a copy. Another thread then forces and commits
+     * the draft, between two other steps.
+     */
+    void save(Runnable before, Consumer<OutputStream> state, Runnable afterwards) {
+        awaitSaved();
+        AtomicFile next = draft(state);
         saving = CompletableFuture.runAsync(
                 () -> {
-                    before.run();
-                    try (AtomicFile next = AtomicFile.of(newer, AtomicFile.DRAFT)) {
+                    try (next) {
+                        before.run();
                         // The older snapshot gives way only to one that is on the disk.
-                        force(Files.write(next.draft(), state));
+                        force(next.draft());
                         if (Files.exists(newer)) {
                             Files.move(newer, older, StandardCopyOption.ATOMIC_MOVE);
                         }
                         next.commit();
                     } catch (IOException e) {
-                        throw new UncheckedIOException(
-                                "cannot save the snapshot in " + folder + ": " + e.getMessage(), e);
+                        throw notSaved(e);
                     }
                     afterwards.run();
                 },
                 saver);
+    }
+
+    private AtomicFile draft(Consumer<OutputStream> state) {
+        AtomicFile next = null;
+        try {
+            next = AtomicFile.of(newer, AtomicFile.DRAFT);
+            try (OutputStream out = Files.newOutputStream(next.draft())) {
+                state.accept(out);
+            }
+            return next;
+        } catch (IOException e) {
+            CloseHelper.quietClose(next);
+            throw notSaved(e);
+        } catch (UncheckedIOException e) {
+            CloseHelper.quietClose(next);
+            throw notSaved(e.getCause());
+        }
+    }
+
+    private UncheckedIOException notSaved(IOException cause) {
+        return new UncheckedIOException("cannot save the snapshot in " + folder + ": " + cause.getMessage(), cause);
+    }
+
+    /** A snapshot for a reader, in a file without a name, which the caller closes. Null if the disk rejects it. */
+    FileChannel spool(ReaderState state) {
+        FileChannel file = null;
+        try {
+            file = FileChannel.open(
+                    folder.resolve("state.sending"),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.TRUNCATE_EXISTING,
+                    StandardOpenOption.READ,
+                    StandardOpenOption.WRITE,
+                    StandardOpenOption.DELETE_ON_CLOSE);
+            state.save(Channels.newOutputStream(file));
+            return file;
+        } catch (IOException | UncheckedIOException e) {
+            CloseHelper.quietClose(file);
+            log.accept("cannot write a snapshot for a reader: " + e.getMessage());
+            return null;
+        }
     }
 
     void awaitSaved() {

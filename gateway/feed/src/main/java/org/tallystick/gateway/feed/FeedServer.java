@@ -165,7 +165,7 @@ public final class FeedServer implements AutoCloseable {
         folder.clear();
         folder.beginHistory(state.feed().seq() + 1);
         if (saved != null) {
-            folder.save(() -> {}, saved, () -> {});
+            folder.save(() -> {}, state::save, () -> {});
         }
         return state;
     }

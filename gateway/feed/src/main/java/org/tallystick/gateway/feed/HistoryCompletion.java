@@ -74,7 +74,7 @@ final class HistoryCompletion implements AutoCloseable {
             long saveSeq = feed.seq() + EVENTS_A_SAVE;
             config.read(feed, 0, () -> isClosed || feed.seq() >= saveSeq);
             hasMore = feed.seq() >= saveSeq;
-            folder.save(history.flush(feed.seq()), state.save(), () -> {});
+            folder.save(history.flush(feed.seq()), state::save, () -> {});
             folder.awaitSaved();
             history.release(id -> History.isAbsent(feed, id));
         }

@@ -3,6 +3,7 @@ package org.tallystick.gateway.feed;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Deque;
@@ -55,6 +56,9 @@ final class ReaderSession implements Runnable, Recipient {
     private final OlderFrames older;
 
     private volatile long stateBytes;
+
+    /** The snapshot for another server, which is too large for the heap; else null. */
+    private volatile FileChannel stateFile;
 
     /** When the socket last took bytes. An idle reader gets signs of life. */
     private volatile long wroteNs = System.nanoTime();
@@ -185,6 +189,10 @@ final class ReaderSession implements Runnable, Recipient {
 
     private void sendWholeState() throws IOException {
         ServedMarket.Cut present = market.checkedSeq() <= request.greatestSeq() ? cut() : null;
+        if (present != null && present.state() == null && present.seq() <= request.greatestSeq()) {
+            sendStateFile();
+            return;
+        }
         byte[] state = present != null && present.seq() <= request.greatestSeq() ? present.state() : null;
         if (state == null && request.kind() == ReaderRequestKind.MARKET_STATE && request.greatestSeq() > 0) {
             ReentrantLock turn = takeTurn();
@@ -198,6 +206,21 @@ final class ReaderSession implements Runnable, Recipient {
             throw new UnavailableException("it has no snapshot as old as event " + request.greatestSeq());
         }
         send(ReaderFrame.STATE, state);
+    }
+
+    private void sendStateFile() throws IOException {
+        if (stateFile == null) {
+            throw new UnavailableException("it cannot write a snapshot to its disk");
+        }
+        long length = stateFile.size();
+        if (length > ReaderLink.MAX_FRAME_LENGTH) {
+            throw new UnavailableException("its snapshot is too large to send");
+        }
+        write(ReaderLink.prefix(ReaderFrame.STATE, (int) length));
+        ByteBuffer chunk = ByteBuffer.allocate(History.CHUNK_LENGTH);
+        for (long at = 0; stateFile.read(chunk.clear(), at) > 0; at += chunk.limit()) {
+            write(chunk.flip());
+        }
     }
 
     private void sendOrder() throws IOException {
@@ -362,7 +385,13 @@ final class ReaderSession implements Runnable, Recipient {
     }
 
     private void send(ReaderFrame kind, byte[] content) throws IOException {
-        write(ReaderLink.frame(kind, content));
+        if (older == null && content.length > History.CHUNK_LENGTH) {
+            // A frame would copy a snapshot.
+            write(ReaderLink.prefix(kind, content.length));
+            write(ByteBuffer.wrap(content));
+        } else {
+            write(ReaderLink.frame(kind, content));
+        }
     }
 
     private void write(ByteBuffer bytes) throws IOException {
@@ -387,6 +416,16 @@ final class ReaderSession implements Runnable, Recipient {
     /** Notes that a snapshot of this length was made for it. */
     void holdState(int length) {
         stateBytes = length;
+    }
+
+    /** Takes the file with its snapshot, or null, and closes the file when it ends. */
+    void holdState(FileChannel file) {
+        stateFile = file;
+        // A file counts as the most that one participant may hold, so that requests cannot fill the disk.
+        stateBytes = file == null ? 0 : Readers.MOST_OWN_STATE_BYTES;
+        if (isClosed()) {
+            CloseHelper.quietClose(file);
+        }
     }
 
     long stateBytes() {
@@ -428,6 +467,7 @@ final class ReaderSession implements Runnable, Recipient {
     @Override
     public void close() {
         CloseHelper.quietClose(socket);
+        CloseHelper.quietClose(stateFile);
         queued.clear();
     }
 }

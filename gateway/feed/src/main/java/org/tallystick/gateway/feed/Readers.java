@@ -36,7 +36,7 @@ final class Readers implements AutoCloseable {
     private static final long MOST_STATE_BYTES = 128 << 20;
 
     /** The same for one participant. */
-    private static final long MOST_OWN_STATE_BYTES = 16 << 20;
+    static final long MOST_OWN_STATE_BYTES = 16 << 20;
 
     /** Bytes that wait for slow readers, beyond which the slowest is closed. */
     private static final long MOST_QUEUED_BYTES = 128 << 20;

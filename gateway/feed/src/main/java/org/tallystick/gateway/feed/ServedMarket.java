@@ -87,7 +87,7 @@ final class ServedMarket implements AutoCloseable {
         }
     }
 
-    /** A snapshot for a reader, with its last event and the participant's last report. */
+    /** A snapshot for a reader, with its last event and the participant's last report. A server's snapshot is in its session's file. */
     record Cut(byte[] state, long seq, long reportSeq) {
         /** The snapshot does not have the participant, so only its history knows the last report. */
         static final long UNCOUNTED = Long.MAX_VALUE;
@@ -256,7 +256,7 @@ final class ServedMarket implements AutoCloseable {
 
     private void save() {
         savedSeq = feed.seq();
-        folder.save(history.flush(savedSeq), state.save(), () -> history.expire(config.keep()));
+        folder.save(history.flush(savedSeq), state::save, () -> history.expire(config.keep()));
         history.release(id -> History.isAbsent(feed, id));
     }
 
@@ -281,13 +281,17 @@ final class ServedMarket implements AutoCloseable {
         if (session == null || !readers.hasRoomForState(session.holderId())) {
             return;
         }
+        if (request.kind == ReaderRequestKind.READER_STATE) {
+            session.holdState(folder.spool(state));
+            request.result.complete(new Cut(null, feed.seq(), Cut.UNCOUNTED));
+            return;
+        }
         int id = session.participantId();
         long reportSeq =
                 History.isAbsent(feed, id) ? Cut.UNCOUNTED : feed.dropCopy().lastReportSeq(id);
         byte[] saved = switch (request.kind) {
             case DROP_COPY -> dropCopyState(reportSeq);
             case FOLLOW -> state.saveViewOf(id, session.schemaVersion());
-            case READER_STATE -> state.save();
             default -> feed.save();
         };
         session.holdState(saved.length);

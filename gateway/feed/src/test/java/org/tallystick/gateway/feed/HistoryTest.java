@@ -112,8 +112,7 @@ class HistoryTest {
         Path older = Files.writeString(folder.resolve("state.before"), "older");
         Files.createDirectories(folder.resolve("state.draft/obstacle"));
         try (FeedFolder files = new FeedFolder(folder, line -> {})) {
-            files.save(() -> {}, new byte[1], () -> {});
-            assertThrows(UncheckedIOException.class, files::awaitSaved);
+            assertThrows(UncheckedIOException.class, () -> files.save(() -> {}, out -> {}, () -> {}));
             assertEquals("newer older", Files.readString(newer) + " " + Files.readString(older));
 
             Files.delete(newer);
