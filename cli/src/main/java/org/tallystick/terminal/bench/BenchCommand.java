@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
             RunsCommand.class,
             EngineCommands.Jmh.class,
             DefaultsBenchCommand.class,
+            VenueBenchCommand.class,
             RigCommands.Rtt.class,
             RigCommands.Throughput.class,
             RigCommands.Knee.class,

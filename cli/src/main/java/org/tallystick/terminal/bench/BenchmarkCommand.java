@@ -57,6 +57,15 @@ abstract class BenchmarkCommand extends TallyCommand {
         return run.isGood();
     }
 
+    Benchmark.Listener listener(Progress progress) {
+        return progress::onProgress;
+    }
+
+    /** False for a figure that the benchmark's own table shows already. */
+    boolean isPrinted(String figure) {
+        return true;
+    }
+
     @Override
     public Integer call() throws Exception {
         Benchmark benchmark = benchmark();
@@ -70,15 +79,18 @@ abstract class BenchmarkCommand extends TallyCommand {
     final boolean run(Benchmark benchmark, BenchNotes notes, Path folder) throws IOException {
         notes.remark("scripts/" + spec().qualifiedName() + " "
                 + String.join(" ", spec().commandLine().getParseResult().originalArgs()));
-        try (BenchFolder data = BenchFolder.scratch(folder);
+        try (BenchFolder data = BenchFolder.scratch(folder, benchmark::stop);
                 Progress progress = progress("starting", "")) {
-            benchmark.run(data.path(), notes, progress::onProgress);
+            benchmark.run(data.path(), notes, listener(progress));
         }
         BenchRun run = notes.finish();
         boolean isGood = isGood(run);
         PrintWriter text = out();
         describe(run).forEach(text::println);
-        for (List<List<String>> table : List.of(notes.table(), RunTables.series(run), RunTables.figures(run))) {
+        List<List<String>> figures = RunTables.figures(run).stream()
+                .filter(row -> isPrinted(row.get(0)))
+                .toList();
+        for (List<List<String>> table : List.of(notes.table(), RunTables.series(run), figures)) {
             if (table.size() > 1) {
                 text.println();
                 TextTable.lines(table, table.get(0).subList(0, 1)).forEach(text::println);
@@ -158,26 +170,29 @@ abstract class BenchmarkCommand extends TallyCommand {
      */
     static final class BenchFolder implements AutoCloseable {
         private final Path folder;
-        private final Thread stop = new Thread(this::breakOff, "stop of a benchmark");
+        private final Thread stop;
 
-        private BenchFolder(Path folder) {
+        private BenchFolder(Path folder, Runnable stopRun) {
             this.folder = folder;
+            stop = new Thread(() -> breakOff(stopRun), "stop of a benchmark");
             Runtime.getRuntime().addShutdownHook(stop);
         }
 
         /** Makes it within a folder, or among the temporary ones for null. */
-        static BenchFolder scratch(Path within) throws IOException {
+        static BenchFolder scratch(Path within, Runnable stopRun) throws IOException {
             return new BenchFolder(
                     within == null
                             ? Files.createTempDirectory("tally-bench")
-                            : Files.createDirectory(within.resolve("clusters")));
+                            : Files.createDirectory(within.resolve("clusters")),
+                    stopRun);
         }
 
         Path path() {
             return folder;
         }
 
-        private void breakOff() {
+        private void breakOff(Runnable stopRun) {
+            stopRun.run();
             stopClustersIn(folder.toFile());
             IoUtil.delete(folder.toFile(), true);
         }

@@ -4,7 +4,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.tallystick.perf.cluster.StartBenchmark;
 import org.tallystick.perf.rig.Benchmark;
+import org.tallystick.terminal.console.SharedOptions;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code tally bench start}. */
@@ -17,12 +19,8 @@ import picocli.CommandLine.Option;
         },
         footer = "  tally bench start --rounds 15")
 final class StartBenchCommand extends BenchmarkCommand {
-    @Option(
-            names = "--launcher",
-            paramLabel = "FILE",
-            defaultValue = "${sys:tallystick.launcher}",
-            description = "The tally script to measure; default: the one that runs this command.")
-    private Path launcher;
+    @Mixin
+    private LauncherOption launcher;
 
     @Option(names = "--rounds", paramLabel = "N", description = "The median is reported; default: ${DEFAULT-VALUE}.")
     private int rounds = 9;
@@ -30,9 +28,23 @@ final class StartBenchCommand extends BenchmarkCommand {
     @Override
     Benchmark benchmark() {
         checkPositive("--rounds", rounds);
-        check(
-                launcher != null && Files.isRegularFile(launcher),
-                "--launcher: name scripts/tally of a checkout, or bin/tally of an archive");
-        return new StartBenchmark(launcher.toAbsolutePath(), rounds);
+        return new StartBenchmark(launcher.script(), rounds);
+    }
+
+    /** The option that names the script of the measured build. */
+    static final class LauncherOption extends SharedOptions {
+        @Option(
+                names = "--launcher",
+                paramLabel = "FILE",
+                defaultValue = "${sys:tallystick.launcher}",
+                description = "The tally script to measure; default: the one that runs this command.")
+        private Path launcher;
+
+        Path script() {
+            check(
+                    launcher != null && Files.isRegularFile(launcher),
+                    "--launcher: name scripts/tally of a checkout, or bin/tally of an archive");
+            return launcher.toAbsolutePath();
+        }
     }
 }

@@ -78,7 +78,7 @@ final class SuiteCommands {
                 BenchNotes.requireEmpty(out);
                 return run(Suites.quick(), out, true);
             }
-            try (BenchmarkCommand.BenchFolder folder = BenchmarkCommand.BenchFolder.scratch(null)) {
+            try (BenchmarkCommand.BenchFolder folder = BenchmarkCommand.BenchFolder.scratch(null, () -> {})) {
                 return run(Suites.quick(), folder.path(), true);
             }
         }

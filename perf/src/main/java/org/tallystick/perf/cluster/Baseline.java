@@ -3,13 +3,18 @@ package org.tallystick.perf.cluster;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.tallystick.flow.fault.UpgradeTrial;
 import org.tallystick.node.Threading;
 
 /** Another build of the exchange, whose nodes take turns with ours. Its jar names the rest of its class path. */
 public record Baseline(Path jar) {
+    /** The folders from a jar's own to the root of its checkout, at most. */
+    private static final int JAR_DEPTH = 4;
+
     /**
      * Finds the jar in a checkout of any release, or in an unpacked distribution.
      *
@@ -17,6 +22,20 @@ public record Baseline(Path jar) {
      */
     public static Baseline in(Path checkout) {
         return new Baseline(UpgradeTrial.jarOf(checkout.toAbsolutePath().normalize()));
+    }
+
+    /**
+     * The build's own {@code tally} script.
+     *
+     * @throws IllegalArgumentException if it has none
+     */
+    public Path launcher() {
+        return Stream.iterate(jar.getParent(), Objects::nonNull, Path::getParent)
+                .limit(JAR_DEPTH)
+                .flatMap(root -> Stream.of("scripts/tally", "bin/tally").map(root::resolve))
+                .filter(Files::isExecutable)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("no scripts/tally or bin/tally belongs to " + jar));
     }
 
     /** Whether its nodes have this threading. */

@@ -261,16 +261,21 @@ public final class BenchNotes {
                 .findFirst();
     }
 
-    /** The run as it is now, judged by the project's goals, and written to the folder. */
-    public BenchRun finish() throws IOException {
-        Spread during = Spread.of(loads);
-        ThisMachine.Source source = ThisMachine.source();
+    /** The figures that have readings, judged by the project's goals. */
+    public List<BenchRun.Value> values() {
         List<BenchRun.Value> values = new ArrayList<>();
         figures.forEach((name, readings) -> {
             if (readings.spread().isKnown()) {
                 values.add(judged(name, readings.unit(), readings.readings()));
             }
         });
+        return values;
+    }
+
+    /** The run as it is now, judged by the project's goals, and written to the folder. */
+    public BenchRun finish() throws IOException {
+        Spread during = Spread.of(loads);
+        ThisMachine.Source source = ThisMachine.source();
         BenchRun run = new BenchRun(
                 BenchRun.FORMAT,
                 bench,
@@ -288,7 +293,7 @@ public final class BenchNotes {
                 conditions,
                 series,
                 ratios,
-                values);
+                values());
         if (folder != null) {
             run.write(folder);
         }

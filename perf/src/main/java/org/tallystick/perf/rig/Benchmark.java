@@ -9,6 +9,11 @@ public interface Benchmark {
     /** Measures into {@code notes} and stops what it started; {@code folder} is for the data of nodes. */
     void run(Path folder, BenchNotes notes, Listener listener) throws IOException;
 
+    /** Ends the processes that would outlive an interrupted run. Called on another thread, before the folder is deleted. */
+    default void stop() {
+        // Most benchmarks start only clusters, which are found by their folders.
+    }
+
     /** Hears the progress of a benchmark. */
     @FunctionalInterface
     interface Listener {

@@ -67,6 +67,10 @@ public record Goal(
             new Goal(
                     "binary", "", "", 0, "throughput of tallystick by TLS to tallystick directly", "ratio", false, 0.6),
             new Goal("binary", "", "", 0, "throughput of tallystick by TLS to tallystick by FIX", "ratio", false, 3),
+            new Goal("venue", "3", "", 0, "p99, tallystick to nodes and feeds", "ratio", true, 2),
+            new Goal("venue", "3", "", 0, "tallystick burst: unanswered", "commands", true, 0),
+            new Goal("venue", "3", "", 0, "tallystick burst: HTTP gateway not ready", "probes", true, 0),
+            new Goal("venue", "3", "", 0, "tallystick burst: HTTP orders that failed", "orders", true, 0),
             new Goal("shards", "", "", 0, "processor time of two shards to one", "ratio", true, 1.15),
             new Goal("runs", "3", "", 0, "pause of a snapshot", "ms", true, 50),
             new Goal("runs", "3", "", 0, "elections in all rounds", "elections", true, 0),

@@ -59,6 +59,28 @@ public record RoundResult(
                 0);
     }
 
+    /** The same round, which fails for a reason that its client could not see. */
+    public RoundResult spoiledBy(String reason) {
+        return new RoundResult(
+                ratePerSecond,
+                achievedPerSecond,
+                beganMs,
+                sent,
+                answered,
+                lost,
+                outOfOrder,
+                repeated,
+                refused,
+                loss == null ? reason : reason + ", " + loss,
+                times,
+                toLog,
+                fromLog,
+                intervals,
+                intervalNs,
+                sentInInterval,
+                allocatedBytes);
+    }
+
     /** {@code ok} where the round counts, else {@code FAIL: } and the reasons. */
     public String verdict() {
         List<String> reasons = new ArrayList<>();

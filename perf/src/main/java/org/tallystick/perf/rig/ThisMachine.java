@@ -32,9 +32,7 @@ public final class ThisMachine {
         return new BenchRun.Machine(
                 field(Path.of("/proc/cpuinfo"), "model name", ':').orElse(System.getProperty("os.arch")),
                 Runtime.getRuntime().availableProcessors(),
-                field(Path.of("/proc/meminfo"), "MemTotal", ':')
-                        .map(text -> Long.parseLong(text.replace("kB", "").strip()) << 10)
-                        .orElse(0L),
+                bytes(Path.of("/proc/meminfo"), "MemTotal"),
                 System.getProperty("os.name") + " " + System.getProperty("os.version"),
                 field(Path.of("/etc/os-release"), "PRETTY_NAME", '=')
                         .map(text -> text.replace("\"", ""))
@@ -66,6 +64,17 @@ public final class ThisMachine {
                     .map(List::of)
                     .orElse(List.of());
         }
+    }
+
+    /** The resident set size of a process; 0 if the system does not report it. */
+    public static long residentBytes(long pid) {
+        return bytes(Path.of("/proc", Long.toString(pid), "status"), "VmRSS");
+    }
+
+    private static long bytes(Path file, String name) {
+        return field(file, name, ':')
+                .map(text -> Long.parseLong(text.replace("kB", "").strip()) << 10)
+                .orElse(0L);
     }
 
     private static Optional<String> field(Path file, String name, char separator) {
