@@ -144,7 +144,7 @@ services:
     <<: *process
     command: ["feed", "--shard-file=/keys/shards.properties", "--key=/keys/nodes.key", "--trust=/keys/operator.key", "--listen=feed:20009", "--data=/data/feed", "--metrics=0.0.0.0:9100", "--open-network"]
     environment:
-      TALLY_JAVA_OPTS: -Xmx1g -XX:+UseSerialGC
+      TALLY_JAVA_OPTS: -Xmx2g -XX:+UseSerialGC
       PROBE_PORT: "9100"
     depends_on:
       setup: {condition: service_completed_successfully}

@@ -71,7 +71,8 @@ node:
 gateway:
   enabled: true
   replicas: 2
-  heap: 1g
+  # It holds the default capacity limits of one shard. The memory request covers a usual market.
+  heap: 4g
   # The address that users call. Empty for that of the Service.
   url: ""
   # A Secret with `keystore.p12` and `password`. Without it, put a proxy with TLS in front.
@@ -89,13 +90,14 @@ gateway:
   # Unless you set ephemeral-storage here, the history database requests 5Gi, and is limited to 100Gi.
   resources:
     requests: {cpu: 500m, memory: 2Gi}
-    limits: {memory: 2Gi}
+    limits: {memory: 5Gi}
 
 # FIX gateways for each shard. The values mean the same as above.
 fix:
   enabled: true
   replicas: 2
-  heap: 1g
+  # It holds the default capacity limits. The memory request covers a usual market.
+  heap: 3g
   tlsSecret: ""
   allowPlain: false
   drainSeconds: 10
@@ -103,7 +105,7 @@ fix:
   service: {type: ClusterIP, annotations: {}, externalTrafficPolicy: ""}
   resources:
     requests: {cpu: 500m, memory: 1536Mi}
-    limits: {memory: 1536Mi}
+    limits: {memory: 3584Mi}
 
 # Binary gateways, for all shards. They have no key. They need tlsSecret or allowPlain, even behind a ClusterIP.
 binary:
@@ -127,14 +129,15 @@ binary:
 # Feed processes for each shard. Each has its own Deployment, name and volume.
 feed:
   replicas: 2
-  heap: 1g
+  # It holds the default capacity limits. The memory request covers a usual market.
+  heap: 2g
   # How long past reports are kept, such as 30d. Empty keeps them forever.
   keep: ""
   extraArgs: []
   storage: {size: 100Gi, className: ""}
   resources:
     requests: {cpu: 250m, memory: 1536Mi}
-    limits: {memory: 1536Mi}
+    limits: {memory: 2560Mi}
 
 # Backup and seal of a shard share a pod, because a purge must know what is sealed.
 backup:

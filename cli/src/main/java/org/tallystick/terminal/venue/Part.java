@@ -44,9 +44,14 @@ record Part(
     }
 
     /** Flags for the JVM of any part but a node. */
-    List<String> jvmFlags() {
-        return List.of(
-                "-Xms32m", "-XX:+ExitOnOutOfMemoryError", isGateway() ? "-XX:+UseParallelGC" : "-XX:+UseSerialGC");
+    List<String> jvmFlags(String heap) {
+        List<String> flags = new ArrayList<>(List.of(
+                "-Xms32m", "-XX:+ExitOnOutOfMemoryError", isGateway() ? "-XX:+UseParallelGC" : "-XX:+UseSerialGC"));
+        // The launcher's add_gateway_heap has the same flags, with their reasons.
+        if (isGateway() && HeapNeed.megabytesOf(heap) > 1 << 10) {
+            flags.addAll(List.of("-XX:MaxNewSize=340m", "-XX:MinHeapFreeRatio=50"));
+        }
+        return flags;
     }
 
     int metricsPort() {

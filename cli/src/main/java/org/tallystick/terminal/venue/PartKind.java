@@ -4,28 +4,34 @@ import org.tallystick.terminal.desk.Wording;
 
 /** The kinds of process in a venue. */
 enum PartKind {
-    NODE(null, null, 0),
-    FEED("feed", "512m", 10),
-    HTTP("gateway", "1g", 10),
-    FIX("fix", "1g", 10),
-    BINARY("binary", "512m", 10),
-    BACKUP("backup", "512m", 600),
-    SEAL("seal", "512m", 60),
-    EXPORT("export", "1g", 60),
-    RELAY("relay", "256m", 60);
+    NODE(null, new HeapNeed(0, 0, 0), 0),
+    FEED("feed", new HeapNeed(384, 1_600, 1_000), 10),
+    HTTP("gateway", new HeapNeed(512, 3_500, 5_000), 10),
+    FIX("fix", new HeapNeed(512, 2_400, 1_000), 10),
+    BINARY("binary", new HeapNeed(128, 200, 0), 10),
+    BACKUP("backup", new HeapNeed(512, 0, 0), 600),
+    SEAL("seal", new HeapNeed(512, 0, 0), 60),
+    EXPORT("export", new HeapNeed(1_024, 0, 0), 60),
+    RELAY("relay", new HeapNeed(256, 0, 0), 60);
 
     /** The first word of its metrics. */
     final String server;
 
-    final String defaultHeap;
+    /** A node estimates its own. */
+    final HeapNeed heap;
 
     /** The greatest lag at which it counts as healthy. */
     final int maxLagSeconds;
 
-    PartKind(String server, String defaultHeap, int maxLagSeconds) {
+    PartKind(String server, HeapNeed heap, int maxLagSeconds) {
         this.server = server;
-        this.defaultHeap = defaultHeap;
+        this.heap = heap;
         this.maxLagSeconds = maxLagSeconds;
+    }
+
+    /** Whether one process serves all shards. */
+    boolean spansShards() {
+        return this == HTTP || this == BINARY || this == EXPORT || this == RELAY;
     }
 
     /** Whether it sends commands, and so stops before those that record them. */

@@ -180,15 +180,14 @@ final class VenueFile {
         String key = isNode ? HEAP : kind + ".heap";
         String heap = conf.get(
                         key,
-                        isNode ? LocalClusterConfig.NEW_CLUSTER_HEAP : kind.defaultHeap,
+                        isNode
+                                ? LocalClusterConfig.NEW_CLUSTER_HEAP
+                                : kind.heap.byDefault(kind.spansShards() ? shards : 1),
                         "[1-9]\\d{0,5}[mM]|[1-9]\\d{0,2}[gG]",
                         "a size such as 512m or 2g")
                 .toLowerCase(Locale.ROOT);
         int leastMb = isNode ? 256 : 64;
-        conf.require(
-                heap.endsWith("g") || Integer.parseInt(heap.replace("m", "")) >= leastMb,
-                key,
-                "expected at least " + leastMb + "m");
+        conf.require(HeapNeed.megabytesOf(heap) >= leastMb, key, "expected at least " + leastMb + "m");
         return heap;
     }
 

@@ -166,7 +166,7 @@ final class VenueUnitsCommand extends VenueJob {
             environment.add("Environment=" + key.variable() + "="
                     + venue.file.nodeSettings.getOrDefault(key.text, venue.file.nodes == 1 ? "refuse" : "reseed"));
         } else {
-            flags.addAll(part.jvmFlags());
+            flags.addAll(part.jvmFlags(venue.file.heap(part.kind())));
             // A private /tmp is emptied at each start, and every new name of a session stays in the exchange.
             flags.add("-Dtally.sessions=" + venue.folder);
             environment.add("Environment=" + quoted(SecretsFile.VARIABLE + "=" + venue.folder.resolve(Venue.SECRETS)));

@@ -293,7 +293,7 @@ final class VenueUpCommand extends VenueJob {
         } else if (part.kind() == PartKind.BINARY) {
             new VenueKeys(venue).putBackCertificate();
         }
-        List<String> flags = new ArrayList<>(part.jvmFlags());
+        List<String> flags = new ArrayList<>(part.jvmFlags(venue.file.heap(part.kind())));
         flags.add(PartProcess.flag(venue, part));
         Process process = new DetachedJvm(venue.folder, part.log())
                 .start(commands().mainClass(), venue.file.heap(part.kind()), flags, part.arguments(), venue.secrets());

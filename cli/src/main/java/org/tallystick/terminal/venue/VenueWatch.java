@@ -1,6 +1,7 @@
 package org.tallystick.terminal.venue;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -11,17 +12,22 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.store.RowStore;
+import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.gateway.common.DiskSpace;
+import org.tallystick.node.Member;
 import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.NodeStatus;
+import org.tallystick.node.status.CapacityLimit;
+import org.tallystick.node.status.RemoteCluster;
 import org.tallystick.terminal.console.MetricsPages;
 import org.tallystick.terminal.console.VenueFolder;
 import org.tallystick.terminal.desk.Wording;
@@ -35,6 +41,7 @@ final class VenueWatch {
     private final Venue venue;
     private final List<PartProcess> running;
     private final List<Optional<ClusterStatus>> clusters;
+    private final Map<Integer, RemoteCluster> askedLeaders = new ConcurrentHashMap<>();
 
     VenueWatch(Venue venue) throws IOException {
         this.venue = venue;
@@ -97,6 +104,7 @@ final class VenueWatch {
         }
         List<String> notes = new ArrayList<>(Arrays.asList(obstacle, outage));
         notes.addAll(metrics.isEmpty() ? List.of() : probe.warnings());
+        notes.add(heapWarning(part));
         notes.add(process.isCurrent(venue, part) ? null : "runs with old settings");
         Double expiry = metrics.get(part.kind().server + "_certificate_expiry_timestamp_seconds");
         Double free = metrics.get("disk_free_bytes");
@@ -123,6 +131,54 @@ final class VenueWatch {
                 free == null ? freeBytes(disk(part)) : Long.valueOf(free.longValue()),
                 expiry == null ? null : Instant.ofEpochSecond(expiry.longValue()),
                 note(notes.stream()));
+    }
+
+    /** Null if the part's heap holds the capacity limits of its shards, as far as their leaders report them. */
+    private String heapWarning(Part part) {
+        HeapNeed need = part.kind().heap;
+        if (!need.grows()) {
+            return null;
+        }
+        List<RemoteCluster> leaders = shardsOf(part)
+                .mapToObj(shard -> askedLeaders.computeIfAbsent(shard, this::askLeader))
+                .toList();
+        long orders = sum(leaders, CapacityLimit.OPEN_ORDERS);
+        long megabytes = need.megabytes(orders, sum(leaders, CapacityLimit.ACCOUNTS));
+        String heap = venue.file.heap(part.kind());
+        return orders == 0 || megabytes <= HeapNeed.megabytesOf(heap)
+                ? null
+                : "its heap of %s is too small for the capacity limits: set %s.heap = %s"
+                        .formatted(heap, part.kind(), HeapNeed.size(megabytes));
+    }
+
+    private static long sum(List<RemoteCluster> leaders, CapacityLimit limit) {
+        return leaders.stream().mapToLong(each -> each.limit(limit).orElse(0)).sum();
+    }
+
+    private RemoteCluster askLeader(int shard) {
+        List<Member> leader = clusters.get(shard).flatMap(ClusterStatus::leader).stream()
+                .map(node -> venue.members(shard).get(node.id()))
+                .toList();
+        RemoteCluster asked = new RemoteCluster(leader, viewKey());
+        asked.look();
+        return asked;
+    }
+
+    /** A key with the role view; null if this user can read none. */
+    private SigningKey viewKey() {
+        try {
+            return venue.parts.stream()
+                    .filter(part -> part.kind() != PartKind.RELAY)
+                    .flatMap(part -> part.values("--key"))
+                    .map(venue.folder::resolve)
+                    .filter(Files::isReadable)
+                    .findFirst()
+                    .map(SigningKey::read)
+                    .orElse(null);
+        } catch (IllegalArgumentException | IllegalStateException | UncheckedIOException e) {
+            // The key's own part reports the damage.
+            return null;
+        }
     }
 
     private static String note(Stream<String> notes) {

@@ -44,7 +44,7 @@ import picocli.CommandLine.Option;
         footer = {"  tally fix --cluster target/c3 --port 9878", "  tally gateway token new ALICE --cluster target/c3"},
         exitCodeList = {
             "1:it could not start, or could not continue",
-            "3:it ran out of heap, by default 1 GB; -J-Xmx gives it more",
+            "3:it ran out of heap, by default 3 GB; -J-Xmx gives it more",
             "130:stopped by Ctrl-C"
         })
 public final class FixCommand extends TallyCommand {

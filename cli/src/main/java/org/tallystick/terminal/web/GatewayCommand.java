@@ -56,7 +56,7 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "1:it could not start, or could not continue",
-            "3:it ran out of heap, by default 1 GB; -J-Xmx gives it more",
+            "3:it ran out of heap, by default 4 GB; -J-Xmx gives it more",
             "130:stopped by Ctrl-C"
         })
 public final class GatewayCommand extends TallyCommand {

@@ -72,6 +72,7 @@ final class VenueStatusTest {
         String tls = ".options = --tls-keystore " + store;
         write(
                 "feeds = 0",
+                "heap = 7g",
                 "http = " + address(0),
                 "fix = " + address(1),
                 "binary = " + address(2),
@@ -103,6 +104,10 @@ final class VenueStatusTest {
                 assertEquals(renewed.leaf(), socket.getSession().getPeerCertificates()[0]);
             }
         }
+
+        assertFalse(status(GATEWAYS).toString().contains("heap"));
+        Typed.alone("capacity set open-orders 2000000 --cluster " + dir).done();
+        await(List.of("http-0"), PartStatus.UP, "heap of 4g is too small for the capacity limits: set http.heap = 8g");
 
         tally("venue down node").done();
         await(GATEWAYS, PartStatus.NOT_READY, "no leader");

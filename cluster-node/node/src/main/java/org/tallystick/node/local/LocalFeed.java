@@ -23,7 +23,7 @@ import org.tallystick.node.driver.SharedMemory;
  */
 public final class LocalFeed {
     /** Greatest heap of the process, unless another is set. */
-    public static final String DEFAULT_HEAP = "512m";
+    public static final String DEFAULT_HEAP = "2g";
 
     /** The option by which the process learns that it is a cluster's own. Its value is the file of the settings. */
     public static final String OWN_OPTION = "--cluster-feed";

@@ -42,7 +42,8 @@ final class NodeCommandLineTest {
 
     @Tag("process")
     @ParameterizedTest
-    @CsvSource({"4g,", "64m,", "300M,-XX:+UseSerialGC", "1g,-XX:+UseParallelGC", "1g,-XX:+UseG1GC", "1g,-XX:NewRatio=2"})
+    @CsvSource({"4g,", "64m,", "300M,-XX:+UseSerialGC", "1g,-XX:+UseParallelGC", "1g,-XX:+UseG1GC", "1g,-XX:NewRatio=2"
+    })
     void shouldGiveTheSameFlagsAsTheLauncher(String heap, String own, @TempDir Path home) throws Exception {
         List<String> flags = Stream.ofNullable(own).toList();
         Path bin = Files.createDirectory(home.resolve("bin"));

@@ -36,7 +36,8 @@ final class LargeSnapshotTest {
         try (FeedFolder files = new FeedFolder(folder, line -> {})) {
             files.beginHistory(1);
             try (FileChannel sent = files.spool(state)) {
-                assertArrayEquals(expected, Channels.newInputStream(sent.position(0)).readAllBytes());
+                assertArrayEquals(
+                        expected, Channels.newInputStream(sent.position(0)).readAllBytes());
             }
             long before = threads.getCurrentThreadAllocatedBytes();
             files.save(() -> {}, state::save, () -> {});

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Text;
@@ -31,8 +32,23 @@ final class KnownOrders {
         /** Whether the owner has entered or changed the order through an HTTP gateway. */
         boolean isOfGateway;
 
-        final List<OwnFill> fills = new ArrayList<>(0);
-        private final List<ClientName> names = new ArrayList<>(0);
+        // Both lists are immutable: an empty one takes no memory, and a snapshot needs no copy.
+        List<OwnFill> fills = List.of();
+        private List<ClientName> names = List.of();
+
+        void addFill(OwnFill fill) {
+            fills = append(fills, fill);
+        }
+
+        private static <T> List<T> append(List<T> list, T item) {
+            if (list.isEmpty()) {
+                return List.of(item);
+            }
+            List<T> longer = new ArrayList<>(list.size() + 1);
+            longer.addAll(list);
+            longer.add(item);
+            return longer;
+        }
     }
 
     /** A {@link Known} at one moment, with the text ids that still lead to it. */
@@ -85,6 +101,11 @@ final class KnownOrders {
         return byId.get(orderId);
     }
 
+    /** The ids of some live or ended orders, in no particular order. */
+    LongStream sample(int most) {
+        return byId.values().stream().limit(most).mapToLong(known -> known.orderId);
+    }
+
     OrderInfo named(int accountId, String name) {
         Known known = byName.get(new ClientName(accountId, name));
         return known == null ? null : known.order;
@@ -124,7 +145,7 @@ final class KnownOrders {
         if ("REPLACED".equals(event.find(Text.KIND))) {
             name(known);
         } else if (event.table() == ExportTable.TRADES && known.fills.size() < FILLS_KEPT) {
-            known.fills.add(known.order.fill());
+            known.addFill(known.order.fill());
         }
         if (!known.order.isLive()) {
             ended.add(known);
@@ -164,9 +185,10 @@ final class KnownOrders {
         noteName(id);
         ClientName name = new ClientName(known.order.accountId(), id);
         if (id != null && byName.put(name, known) != known) {
-            known.names.add(name);
+            known.names = Known.append(known.names, name);
             if (known.names.size() > NAMES_KEPT) {
-                byName.remove(known.names.remove(0), known);
+                byName.remove(known.names.get(0), known);
+                known.names = List.copyOf(known.names.subList(1, known.names.size()));
             }
         }
     }
@@ -190,21 +212,24 @@ final class KnownOrders {
                         .map(ClientName::name)
                         .toList();
         return new Saved(
-                known.order,
-                known.displayed == null ? List.of() : List.of(known.displayed),
-                List.copyOf(known.fills),
-                names);
+                known.order, known.displayed == null ? List.of() : List.of(known.displayed), known.fills, names);
     }
 
     /** Returns the live orders, by their ids. */
     List<OrderInfo> load(StateInput in) {
         usedNames.or(BitSet.valueOf(in.one(Format.NUMBERS)));
         List<Known> live = new ArrayList<>();
-        for (Saved saved : in.all(Saved.FORMAT)) {
+        for (int left = in.integer(); left > 0; left--) {
+            Saved saved = in.one(Saved.FORMAT);
             Known known = add(saved.order);
             saved.displayed.forEach(entry -> known.displayed = entry);
-            known.fills.addAll(saved.fills);
-            saved.names.forEach(name -> known.names.add(new ClientName(saved.order.accountId(), name)));
+            known.fills = List.copyOf(saved.fills);
+            // The order's own row has the same text, and is kept anyway.
+            String id = saved.order.clientId();
+            for (String name : saved.names) {
+                known.names =
+                        Known.append(known.names, new ClientName(saved.order.accountId(), name.equals(id) ? id : name));
+            }
             known.names.forEach(name -> byName.put(name, known));
             (saved.order.isLive() ? live : ended).add(known);
         }

@@ -1,6 +1,7 @@
 package org.tallystick.gateway.market;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -21,7 +22,7 @@ import org.tallystick.gateway.common.Worker;
 /**
  * Starts a market from a snapshot, and saves it while it runs. A market that starts from a feed process's snapshot
  * lacks its past. A second market then reads the past events aside, and replaces the first when both are at the same
- * event.
+ * event. If the heap does not hold both, the first market stays without its past until the next start.
  */
 public final class MarketKeeper implements AutoCloseable {
     private static final Duration STEP = Duration.ofMillis(20);
@@ -48,6 +49,9 @@ public final class MarketKeeper implements AutoCloseable {
     private volatile MarketState aside;
 
     private volatile boolean isSound = true;
+    /** What the orders of two markets may take together. The history, the windows and a save need the rest. */
+    private long mostOrderBytes = Runtime.getRuntime().maxMemory() / 2;
+
     private long savedSeq;
     private long savedNs = System.nanoTime();
     private long saveDueNs = savedNs;
@@ -66,6 +70,12 @@ public final class MarketKeeper implements AutoCloseable {
         worker = new Worker("gateway-state", this::run, onFailure);
     }
 
+    /** Sets the heap that the orders of two markets may take together, before {@link #restore}. */
+    public MarketKeeper mostOrderBytes(long bytes) {
+        mostOrderBytes = bytes;
+        return this;
+    }
+
     /**
      * Gives the market, which has no event yet, the best state that the exchange confirms. Without any, it stays empty.
      *
@@ -82,9 +92,9 @@ public final class MarketKeeper implements AutoCloseable {
         savedSeq = saved == null ? 0 : saved.seq();
         long nearEvents = (saved == null ? 1L : 2L * WINDOWS_A_SAVE) * market.window();
         boolean isFar = feeds != null
-                && (newest.getAsLong() - savedSeq > nearEvents
+                && (newest.getAsLong() - savedSeq > nearEvents && 2 * orderBytes(saved) <= mostOrderBytes
                         || !probe.isHeld(saved == null ? Checkpoint.START : saved.checkpoint()));
-        MarketState present = isFar ? confirmed(parse(feeds.get()), newest, this::refuseFetched) : null;
+        MarketState present = isFar ? confirmed(fetch(feeds), newest, this::refuseFetched) : null;
         if (present != null && present.seq() > savedSeq) {
             log.accept("starting from a feed process's snapshot at event " + present.seq());
             market.adopt(present);
@@ -111,9 +121,17 @@ public final class MarketKeeper implements AutoCloseable {
         }
     }
 
-    private MarketState parse(byte[] state) {
+    private static long orderBytes(MarketState state) {
+        return state == null ? 0 : state.read(() -> state.model().orderBytes());
+    }
+
+    private MarketState fetch(Supplier<byte[]> feeds) {
         try {
-            return state == null ? null : new MarketState(market.window(), ReaderState.restore(state));
+            // No variable holds the bytes, so they are freed before the market is built.
+            return Optional.ofNullable(feeds.get())
+                    .map(ReaderState::restore)
+                    .map(state -> new MarketState(market.window(), state))
+                    .orElse(null);
         } catch (IllegalArgumentException e) {
             refuseFetched(e.getMessage());
             return null;
@@ -184,7 +202,9 @@ public final class MarketKeeper implements AutoCloseable {
         try (EventRecord.Cursor reader = probe.record().read(from, input)) {
             while (!worker.isClosed() && behind.equals(aside)) {
                 approach(reader);
-                if (market.seq() - behind.seq() > LAST_EVENTS) {
+                if (orderBytes(market) + orderBytes(behind) > mostOrderBytes) {
+                    giveUpPast("the heap does not hold a second copy of the live orders. A restart tries again");
+                } else if (market.seq() - behind.seq() > LAST_EVENTS) {
                     saveIfDue();
                 } else if (reader.confirms(from) && market.readPlaced(() -> replace(reader, behind))) {
                     // A snapshot that lacks its past may be completed by a backup.
@@ -194,14 +214,18 @@ public final class MarketKeeper implements AutoCloseable {
                 }
             }
         } catch (EventsPurgedException e) {
-            String lack = market.start().isWhole()
-                    ? "older positions lack their earlier fees and funding"
-                    : "candles and recent trades begin with event "
-                            + (market.start().afterSeq() + 1);
-            log.accept(lack + ": " + e.getMessage());
-            aside = null;
+            giveUpPast(e.getMessage());
         }
         noteFilled();
+    }
+
+    private void giveUpPast(String why) {
+        String lack = market.start().isWhole()
+                ? "older positions lack their earlier fees and funding"
+                : "candles and recent trades begin with event "
+                        + (market.start().afterSeq() + 1);
+        log.accept(lack + ": " + why);
+        aside = null;
     }
 
     /** Reads for a moment, and returns whether it has reached the served market. */

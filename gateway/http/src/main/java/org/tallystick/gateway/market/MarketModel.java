@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.store.HistoryStart;
@@ -41,6 +42,11 @@ import org.tallystick.gateway.http.ApiException;
 
 /** All that follows from the events up to one. It is the same at every gateway, its windows included. */
 final class MarketModel {
+    // Measured heap for a live order, without and with a text id and an expiry.
+    private static final int PLAIN_ORDER_BYTES = 700;
+    private static final int FULL_ORDER_BYTES = 1_300;
+    private static final int SAMPLED_ORDERS = 100;
+
     /** An event of a recent transaction, with an order as it left it, or null. */
     record Step(EventRow event, OrderInfo order, long firstSeq) {
         static final Format<Step> FORMAT = new Format<>(
@@ -402,7 +408,7 @@ final class MarketModel {
             KnownOrders.Known known = orders.onAccepted(order);
             for (KeptEvent event : kept.firstTrades()) {
                 EventRow trade = rows.rowOf(event);
-                known.fills.add(new OwnFill(order.asset(), trade, order.isBuy()));
+                known.addFill(new OwnFill(order.asset(), trade, order.isBuy()));
                 recentTrades.beginWith(trade, kept.bustedIds().contains(RecentTrades.idOf(trade)));
             }
             touchedOrders.add(known);
@@ -479,6 +485,17 @@ final class MarketModel {
     /** Those that every saved market has. */
     private List<Recent.Room> rooms() {
         return List.of(bookRoom, tradeRoom, reportRoom, fillRoom, marginRoom, stepRoom);
+    }
+
+    /** Roughly the heap that the live orders take. A sample shows how many of them have optional attributes. */
+    long orderBytes() {
+        return (long) (replica.openOrders()
+                * orders.sample(SAMPLED_ORDERS)
+                        .mapToObj(replica::order)
+                        .filter(Objects::nonNull)
+                        .mapToInt(order -> order.terms() == null ? PLAIN_ORDER_BYTES : FULL_ORDER_BYTES)
+                        .average()
+                        .orElse(FULL_ORDER_BYTES));
     }
 
     ReplicaOrder liveOrder(long orderId) {

@@ -21,11 +21,14 @@ final class PendingEvents implements EventHandler {
 
     private record Held(EventRow row, int topic, int templateId, int offset, int length) {}
 
+    /** A larger buffer is freed after its transaction. Only a sweep of a whole book needs one. */
+    private static final int MOST_KEPT_BYTES = 16 << 20;
+
     private final EventRows rows;
     private final UnsafeBuffer firstFrame = new UnsafeBuffer(new byte[FrameHeaderDecoder.BLOCK_LENGTH]);
     private final FrameHeaderDecoder begin = new FrameHeaderDecoder()
             .wrap(firstFrame, 0, FrameHeaderDecoder.BLOCK_LENGTH, FrameHeaderDecoder.SCHEMA_VERSION);
-    private final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
+    private ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
     private final List<Held> events = new ArrayList<>();
     private int end;
     private boolean isWhole;
@@ -91,6 +94,9 @@ final class PendingEvents implements EventHandler {
         forEach(model::onEvent);
         model.onCommit(last());
         events.clear();
+        if (end > MOST_KEPT_BYTES) {
+            bytes = new ExpandableArrayBuffer();
+        }
         end = 0;
         isWhole = false;
     }

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.internal.NodeEvents;
+import org.tallystick.client.internal.WholeRecord;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.GatewayFixture;
@@ -34,7 +36,10 @@ import org.tallystick.gateway.feed.FeedConfig;
 import org.tallystick.gateway.feed.FeedServer;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.ChannelKind;
+import org.tallystick.gateway.market.MarketKeeper;
+import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.SavedMarket;
+import org.tallystick.gateway.market.StreamProbe;
 import org.tallystick.gateway.socket.SocketLimits;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.Polling;
@@ -209,8 +214,24 @@ final class GatewayStartTest {
                 buy();
                 assertAnswersAsTheSteadyOne(late, folder, "starting from a feed process's snapshot");
             }
+            assertServesWithoutItsPastInASmallHeap(new WithFeed(admin, address), folder.resolve("feed"));
         }
         assertTrue(new SavedMarket(folder, log::add).load(8).start().isWhole());
+    }
+
+    private void assertServesWithoutItsPastInASmallHeap(ExchangeEndpoint exchange, Path folder) {
+        MarketState market = new MarketState(8);
+        WholeRecord record = new WholeRecord(new NodeEvents(exchange), null, log::add);
+        StreamProbe probe = new StreamProbe(exchange, record, () -> false);
+        try (MarketKeeper keeper = new MarketKeeper(market, new SavedMarket(folder, log::add), probe, log::add, e -> {})
+                .mostOrderBytes(1_000)) {
+            keeper.restore(() -> Integer.MAX_VALUE);
+            keeper.start();
+            keeper.filled().join();
+        }
+        assertTrue(log.toString().contains("the heap does not hold a second copy"), log::toString);
+        assertFalse(market.start().isWhole());
+        assertTrue(market.order(Long.parseLong(hiddenIds.get(0))).isLive());
     }
 
     private record WithFeed(ExchangeEndpoint exchange, String feed) implements ExchangeEndpoint {
