@@ -120,7 +120,9 @@ final class VenueBenchCommand extends BenchmarkCommand {
         check(nodes == 1 || nodes == 3 || nodes == 5, "--nodes must be 1, 3 or 5 but was " + nodes);
         check(rounds >= 0, "--rounds must be 0 or more but was " + rounds);
         check(warmUp >= 0, "--warm-up must be 0 or more but was " + warmUp);
-        check(rounds > 0 || !skipsClimb || !skipsBurst, "--rounds 0, --no-climb and --no-burst leave nothing to measure");
+        check(
+                rounds > 0 || !skipsClimb || !skipsBurst,
+                "--rounds 0, --no-climb and --no-burst leave nothing to measure");
         checkPositive("--starts", starts);
         checkRates("--rates", rates);
         checkRates("--climb", climb);
@@ -160,7 +162,9 @@ final class VenueBenchCommand extends BenchmarkCommand {
     /** The benchmark's orders must not reach a directory, a database or an address that outlives the run. */
     private void checkSetting(String key, String value) {
         check(!"nodes".equals(key), "--set nodes: use --nodes");
-        check(!List.of("shards", "ports", "instruments").contains(key), "--set " + key + ": the benchmark sets this key");
+        check(
+                !List.of("shards", "ports", "instruments").contains(key),
+                "--set " + key + ": the benchmark sets this key");
         check(
                 !VenueBenchmark.OPTIONAL_PARTS.contains(key) || "off".equals(value),
                 "--set " + key + ": the benchmark places this part itself, so the only value is off");

@@ -80,8 +80,12 @@ final class BenchVenueCommandTest {
             Map<String, BenchRun.Value> values =
                     run.values().stream().collect(Collectors.toMap(BenchRun.Value::name, value -> value));
             assertTrue(values.get("tallystick at 300/s: trades to commands").value() > 0);
-            assertTrue(values.get("tallystick at 300/s, part binary-0: CPU time a command").value() > 0);
-            assertFalse(values.get("tallystick at 300/s, part seal: memory").spread().isRange());
+            assertTrue(values.get("tallystick at 300/s, part binary-0: CPU time a command")
+                            .value()
+                    > 0);
+            assertFalse(values.get("tallystick at 300/s, part seal: memory")
+                    .spread()
+                    .isRange());
         }
     }
 

@@ -33,7 +33,8 @@ record Launcher(Path script, Path folder) {
         Path out = folder.resolve("out.txt");
         Path err = folder.resolve("err.txt");
         ProcessBuilder builder = new ProcessBuilder(words)
-                .redirectInput(Files.writeString(folder.resolve("in.txt"), input).toFile())
+                .redirectInput(
+                        Files.writeString(folder.resolve("in.txt"), input).toFile())
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile());
         // The user's own key and participant belong to another cluster.

@@ -92,7 +92,9 @@ final class PartWatch implements AutoCloseable {
                     part.kind(),
                     part.isAlive(),
                     part.cpuNs() - track.cpuBeforeNs,
-                    Math.max(track.residentBytes, ThisMachine.residentBytes(part.process().pid())),
+                    Math.max(
+                            track.residentBytes,
+                            ThisMachine.residentBytes(part.process().pid())),
                     track.lagSeconds,
                     track.catchUpSeconds,
                     row.path("state").asText(),
@@ -120,8 +122,8 @@ final class PartWatch implements AutoCloseable {
         }
 
         void sample() {
-            residentBytes =
-                    Math.max(residentBytes, ThisMachine.residentBytes(part.process().pid()));
+            residentBytes = Math.max(
+                    residentBytes, ThisMachine.residentBytes(part.process().pid()));
             double lag = part.isNode() ? Double.NaN : part.position().lagSeconds();
             if (!Double.isNaN(lag)) {
                 lagSeconds.add(lag);

@@ -107,7 +107,8 @@ final class Traders implements Peer, IdleStrategy {
                     .get(0)
                     .accountId();
             int[] instruments =
-                    client.list(lane.session.listing().begin(ListKind.INSTRUMENTS), ListedInstrumentDecoder::new)
+                    client
+                            .list(lane.session.listing().begin(ListKind.INSTRUMENTS), ListedInstrumentDecoder::new)
                             .stream()
                             .mapToInt(ListedInstrumentDecoder::instrumentId)
                             .toArray();

@@ -107,7 +107,8 @@ public final class VenueBenchmark implements Benchmark {
 
     private void describe(BenchNotes notes) {
         notes.remark(TradingPlan.describe());
-        notes.remark("firms connect to the nodes. Makers connect over TLS, or to the nodes if there is no binary gateway");
+        notes.remark(
+                "firms connect to the nodes. Makers connect over TLS, or to the nodes if there is no binary gateway");
         notes.remark(
                 "starts of each venue: %d, with a warm-up of %d s; rounds of %d s at each rate: %d",
                 terms.starts(),

@@ -110,7 +110,12 @@ final class VenueFigures {
         String burst = venue + " burst";
         long offered = result.ratePerSecond() * terms.burst().length().toSeconds();
         remark(String.format(
-                Locale.ROOT, "%s%s: %,d of %,d commands answered", burst, at(result.ratePerSecond()), result.answered(), offered));
+                Locale.ROOT,
+                "%s%s: %,d of %,d commands answered",
+                burst,
+                at(result.ratePerSecond()),
+                result.answered(),
+                offered));
         notes.figure(burst + ": unanswered", "commands").add(offered - result.answered());
         notes.figure(burst + ": answered", "1/s").add(result.achievedPerSecond());
         for (int percentile : List.of(50, 99)) {
@@ -137,7 +142,11 @@ final class VenueFigures {
             for (String other : List.of(BARE, BASELINE)) {
                 for (String percentile : List.of("50", "99", "99.9")) {
                     double share = Double.parseDouble(percentile);
-                    ratio("p" + percentile, other, rate, round -> round.result().times().getValueAtPercentile(share));
+                    ratio(
+                            "p" + percentile,
+                            other,
+                            rate,
+                            round -> round.result().times().getValueAtPercentile(share));
                 }
             }
             ratio(NODES, BASELINE, rate, round -> round.cpuNs(true));
@@ -149,7 +158,8 @@ final class VenueFigures {
                     "%s|%s",
                     row,
                     COLUMNS.stream()
-                            .map(column -> Units.value(figure(row, column).spread().median(), column.unit))
+                            .map(column ->
+                                    Units.value(figure(row, column).spread().median(), column.unit))
                             .collect(Collectors.joining("|")));
         }
         notes.details().putPOJO("series", notes.series()).putPOJO("values", notes.values());

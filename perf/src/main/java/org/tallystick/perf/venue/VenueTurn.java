@@ -45,7 +45,8 @@ final class VenueTurn {
         traders.enter(venue, token == null ? List.of() : List.of(TradingPlan.CUSTOMER));
         for (long rate : terms.warmUp().rates()) {
             try (HttpCustomer customer = customer()) {
-                VenueRound round = play("warm-up", rate, Duration.ZERO, terms.warmUp().length(), customer);
+                VenueRound round =
+                        play("warm-up", rate, Duration.ZERO, terms.warmUp().length(), customer);
                 figures.breakdown(name + " warm-up", round);
             }
         }
@@ -56,7 +57,8 @@ final class VenueTurn {
             for (long rate : terms.steady().rates()) {
                 if (!isBroken) {
                     String stage = "round " + number + " of " + terms.rounds();
-                    figures.steady(name, number, hold(stage, rate, terms.steady().length()));
+                    figures.steady(
+                            name, number, hold(stage, rate, terms.steady().length()));
                 }
             }
         }
@@ -86,7 +88,8 @@ final class VenueTurn {
     void burst() throws IOException {
         for (long rate : isBroken ? List.<Long>of() : terms.burst().rates()) {
             try (HttpCustomer customer = customer()) {
-                figures.burst(name, play("burst", rate, Duration.ZERO, terms.burst().length(), customer), customer);
+                figures.burst(
+                        name, play("burst", rate, Duration.ZERO, terms.burst().length(), customer), customer);
             }
         }
     }
@@ -128,12 +131,7 @@ final class VenueTurn {
                 figures.remark(where + " includes a change of the leader");
             }
             VenueRound round = new VenueRound(
-                    result,
-                    traders.commands - commands,
-                    traders.fills - fills,
-                    cpuNs,
-                    watch.readings(status),
-                    problem);
+                    result, traders.commands - commands, traders.fills - fills, cpuNs, watch.readings(status), problem);
             isBroken = !round.breakdowns().isEmpty();
             return round;
         }

@@ -65,8 +65,12 @@ final class VenueRoundTest {
 
     @Test
     void shouldLetPartsLagInABurstIfTheyCatchUp() {
-        assertEquals(List.of(), round(1, part("http", "not-ready", 90, 0.0, 15.0, 30.0)).breakdowns());
-        assertEquals(List.of("http did not catch up"), round(1, part("http", "up", Double.NaN)).breakdowns());
+        assertEquals(
+                List.of(),
+                round(1, part("http", "not-ready", 90, 0.0, 15.0, 30.0)).breakdowns());
+        assertEquals(
+                List.of("http did not catch up"),
+                round(1, part("http", "up", Double.NaN)).breakdowns());
     }
 
     @Test
