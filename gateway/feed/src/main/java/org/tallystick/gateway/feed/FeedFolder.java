@@ -197,6 +197,7 @@ final class FeedFolder implements AutoCloseable {
                 saver);
     }
 
+    @SuppressWarnings("PMD.PreserveStackTrace") // The cause is the failure, and has its own trace.
     private AtomicFile draft(Consumer<OutputStream> state) {
         AtomicFile next = null;
         try {
