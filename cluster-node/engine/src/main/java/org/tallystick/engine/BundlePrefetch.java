@@ -33,6 +33,11 @@ final class BundlePrefetch {
     }
 
     static void run(RowReader rows, Prefetch prefetch) {
+        if (prefetch.hasManyLimits()) {
+            for (int row = 0; row < rows.count(); row++) {
+                prefetch.limits(rows.accountId(row), rows.instrumentId(row));
+            }
+        }
         if (!prefetch.isWorthwhile()) {
             return;
         }

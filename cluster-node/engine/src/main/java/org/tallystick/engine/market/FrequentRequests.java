@@ -75,7 +75,7 @@ final class FrequentRequests {
         instrument.book().remove(order);
         instrument.touched();
         orders.lowerLeaves(order, open);
-        live.limits().ended(order, open);
+        live.limits().cancelled(order, open);
         live.quotas().countOrder(order, -1);
         events.orderCancelled(order, open, CancelReason.REQUESTED);
         live.uncount(instrument, order);

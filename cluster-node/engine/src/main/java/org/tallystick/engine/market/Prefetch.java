@@ -4,6 +4,7 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.index.OrderIds;
 import org.tallystick.engine.index.OrderNames;
+import org.tallystick.engine.risk.Limits;
 
 /**
  * Brings into the CPU cache what the next requests will need: index slots, records, books and levels. It only
@@ -23,6 +24,7 @@ public final class Prefetch {
     private final OrderNames names;
     private final OrderIds byId;
     private final ListedInstruments instruments;
+    private final Limits limits;
 
     // Orders that are to be found: first the hash of the name, then the handle.
     private final int[] named = new int[MOST];
@@ -43,11 +45,22 @@ public final class Prefetch {
         names = live.names();
         byId = live.byId();
         instruments = live.instruments();
+        limits = live.limits();
     }
 
     /** Whether the market is large enough to gain from it. */
     public boolean isWorthwhile() {
         return orders.liveCount() >= LEAST_ORDERS;
+    }
+
+    /** Whether so many owners have limits that {@link #limits} gains time, in a market of any size. */
+    public boolean hasManyLimits() {
+        return limits.isWorthPrefetching();
+    }
+
+    /** Reads at once the limits of an account in an instrument. */
+    public void limits(int accountId, int instrumentId) {
+        sum[0] += limits.prefetch(accountId, instrumentId);
     }
 
     /** A request will cancel or change this order. At most 64 before {@link #run}. */

@@ -10,6 +10,7 @@ public final class Amounts {
 
     private static final int DECIMALS = 4;
     private static final int WORD_DIGITS = 9;
+    private static final int LONG_DIGITS = 18;
     private static final long WORD = 0xFFFF_FFFFL;
 
     private final Scale quantity;
@@ -62,14 +63,23 @@ public final class Amounts {
         /** Numbers below this one only need the factor. */
         private final long plainBelow;
 
+        /** Ten to the surplus digits; 0 without any, or beyond 63 bits. */
+        private final long surplus;
+
         Scale(int decimals) {
             surplusDigits = Math.max(0, decimals - DECIMALS);
             factor = powerOfTen(DECIMALS - decimals);
+            surplus = surplusDigits == 0 || surplusDigits > LONG_DIGITS ? 0 : powerOfTen(surplusDigits);
             plainBelow = surplusDigits > 0 ? 1 : MOST / factor + 1;
         }
 
         long of(long number) {
-            return number < plainBelow ? number * factor : ofWide(0, number);
+            return number < plainBelow ? number * factor : roundedUp(number);
+        }
+
+        /** The number is positive. */
+        private long roundedUp(long number) {
+            return surplus == 0 ? ofWide(0, number) : Math.min((number - 1) / surplus + 1, MOST);
         }
 
         /** Divides 128 bits word by word. Rounding up each time gives the same as rounding up once. */

@@ -19,6 +19,10 @@ import org.tallystick.engine.request.Step;
 /**
  * The limits of one owner for one instrument or for all, and their use. It counts everything, whichever limits are set,
  * in the unit of {@link Amounts}.
+ *
+ * <p>Most orders are compared only with the headroom: a quantity, a value and a number of messages that certainly fit
+ * every limit. Whatever raises the use takes from the headroom, and nothing gives back. Exhausted headroom is worked out
+ * again from the sums. The headroom is not part of the state, and no result depends on it.
  */
 public final class LimitSet {
     /** What a snapshot keeps beside the limits; {@code LimitsRecord} says what each value means. */
@@ -38,6 +42,45 @@ public final class LimitSet {
     private static final long HOUR_NS = 3_600 * Step.SECOND_NS;
     private static final long DAY_NS = 24 * HOUR_NS;
     private static final int SUMS = 5;
+    private static final long UNKNOWN = -1;
+
+    // The fields that orders use come first, so that an order touches few cache lines.
+
+    /** {@link Owner#key} of the owner. */
+    final long ownerKey;
+
+    // Sums over the live orders. Each stays below Amounts.MOST; what is above that stands in the carries.
+    private long openOrders;
+    private long buyQuantity;
+    private long sellQuantity;
+    private long buyValue;
+    private long sellValue;
+    private long longSales;
+
+    // All three are UNKNOWN or none is negative. Known headroom also keeps the sums from needing a carry.
+    private long quantityHeadroom = UNKNOWN;
+    private long valueHeadroom = UNKNOWN;
+    private long messageHeadroom = UNKNOWN;
+
+    private long messageRate = NO_LIMIT;
+
+    /** The message that took the last token; its further orders take none. */
+    private long paidMessage = -1;
+
+    private long spentTokens;
+    private long tokenTimeNs;
+    private long dayQuantity;
+    private long dayValue;
+    private long dayEndNs;
+    private long netSold;
+    private long holdingTradeId;
+    private int dayStartHour;
+    private boolean restrictsAll;
+    private boolean restrictsSales;
+    private long[] carries;
+
+    /** Belongs to the {@link LimitIndex}. */
+    LimitSet nextInBucket;
 
     private final Owner owner;
     private final int instrumentId;
@@ -48,35 +91,10 @@ public final class LimitSet {
     /** What each kind allows. */
     private final long[] allowed = new long[KINDS.length];
 
-    private boolean restrictsAll;
-    private boolean restrictsSales;
-    private long messageRate = NO_LIMIT;
-    private long bucket = NO_LIMIT;
-
-    // Sums over the live orders. Each stays below Amounts.MOST; what is above that stands in the carries.
-    private long openOrders;
-    private long buyQuantity;
-    private long sellQuantity;
-    private long buyValue;
-    private long sellValue;
-    private long longSales;
-    private long[] carries;
-
-    private long dayQuantity;
-    private long dayValue;
-    private long dayEndNs;
-    private int dayStartHour;
-    private long netSold;
-    private long holdingTradeId;
-    private long spentTokens;
-    private long tokenTimeNs;
-
-    /** The message that took the last token; its further orders take none. */
-    private long paidMessage = -1;
-
     LimitSet(Owner owner, int instrumentId) {
         this.owner = owner;
         this.instrumentId = instrumentId;
+        ownerKey = Owner.key(owner.scope(), owner.id());
         Arrays.fill(allowed, NO_LIMIT);
     }
 
@@ -117,7 +135,6 @@ public final class LimitSet {
             holdingTradeId = nextTradeId;
         } else if (kind == LimitKind.MESSAGE_RATE) {
             messageRate = setting.hasValue() ? setting.value() / DECIMAL_ONE : NO_LIMIT;
-            bucket = setting.hasValue() ? messageRate * TOKEN : NO_LIMIT;
             spentTokens = 0;
         }
         if (setting.dayStartHour() != Owner.NO_ID) {
@@ -125,35 +142,74 @@ public final class LimitSet {
             dayStartHour = setting.dayStartHour();
             dayEndNs = endOfDay(nowNs);
         }
+        forgetHeadroom();
     }
 
-    /** Lowers the headroom to what this set allows. Most orders fit it; only {@link #refuses} rejects. */
-    void narrow(LimitHeadroom headroom) {
-        headroom.orderQuantity =
-                restrictsAll || carries != null ? -1 : Math.min(headroom.orderQuantity, most(LimitKind.ORDER_QUANTITY));
-        headroom.orderValue = Math.min(headroom.orderValue, most(LimitKind.ORDER_VALUE));
-        headroom.orders = Math.min(headroom.orders, most(LimitKind.OPEN_ORDERS) / DECIMAL_ONE - openOrders);
-        headroom.buyQuantity = Math.min(headroom.buyQuantity, most(LimitKind.OPEN_QUANTITY) - buyQuantity);
-        headroom.sellQuantity = Math.min(headroom.sellQuantity, most(LimitKind.OPEN_QUANTITY) - sellQuantity);
-        headroom.buyValue = Math.min(headroom.buyValue, most(LimitKind.OPEN_VALUE) - buyValue);
-        headroom.sellValue = Math.min(headroom.sellValue, most(LimitKind.OPEN_VALUE) - sellValue);
-        headroom.longSales =
-                Math.min(headroom.longSales, most(LimitKind.SHORT_SALES) - longSales - Math.max(0, netSold));
-        headroom.dayQuantity =
-                Math.min(headroom.dayQuantity, most(LimitKind.DAY_QUANTITY) - dayQuantity - buyQuantity - sellQuantity);
-        headroom.dayValue = Math.min(headroom.dayValue, most(LimitKind.DAY_VALUE) - dayValue - buyValue - sellValue);
-        // Near its limit, the sum of sales depends on the order of the trades.
-        boolean isFarFromBound = Math.abs(netSold) < Amounts.MOST / 2;
-        headroom.sumsTradesUntilNs = Math.min(headroom.sumsTradesUntilNs, isFarFromBound ? dayEndNs : 0);
+    /** Whether one more order that is not marked short certainly fits. Only {@link #refuses} rejects. */
+    boolean certainlyAllows(int side, long quantity, long value) {
+        return (quantityHeadroom - quantity | valueHeadroom - value | messageHeadroom - 1) >= 0
+                || fitsNewHeadroom(side, quantity, value);
     }
 
-    /** Not negative where a token is left even without those that have come since the last message. */
-    long tokensAfterOne() {
-        return bucket - spentTokens - TOKEN;
+    /** Ignores that tokens have come, or that a day has ended, since the last change. */
+    private boolean fitsNewHeadroom(int side, long quantity, long value) {
+        if (restrictsAll || carries != null) {
+            return false;
+        }
+        long anyQuantity = Math.min(
+                most(LimitKind.ORDER_QUANTITY),
+                most(LimitKind.DAY_QUANTITY) - dayQuantity - buyQuantity - sellQuantity);
+        long openQuantity = mostOfSum(LimitKind.OPEN_QUANTITY);
+        long sales = mostOfSum(LimitKind.SHORT_SALES) - longSales - netSold;
+        long toBuy = Math.min(anyQuantity, openQuantity - buyQuantity);
+        long toSell = Math.min(anyQuantity, Math.min(openQuantity - sellQuantity, sales));
+        long values = Math.min(
+                Math.min(most(LimitKind.ORDER_VALUE), most(LimitKind.DAY_VALUE) - dayValue - buyValue - sellValue),
+                mostOfSum(LimitKind.OPEN_VALUE) - Math.max(buyValue, sellValue));
+        long tokens = messageRate == NO_LIMIT ? NO_LIMIT : (bucket() - spentTokens) / TOKEN;
+        long messages = Math.min(most(LimitKind.OPEN_ORDERS) / DECIMAL_ONE - openOrders, tokens);
+        quantityHeadroom = Math.min(toBuy, toSell);
+        valueHeadroom = values;
+        messageHeadroom = messages;
+        forgetExhaustedHeadroom();
+        return quantity <= (side == 0 ? toBuy : toSell) && value <= values && messages > 0;
+    }
+
+    private long mostOfSum(LimitKind kind) {
+        return Math.min(most(kind), Amounts.MOST - 1);
+    }
+
+    /** Must precede whatever raises the use. No amount is negative. */
+    void takeHeadroom(long quantity, long value, long messages) {
+        quantityHeadroom -= quantity;
+        valueHeadroom -= value;
+        messageHeadroom -= messages;
+        forgetExhaustedHeadroom();
+    }
+
+    private void forgetExhaustedHeadroom() {
+        if ((quantityHeadroom | valueHeadroom | messageHeadroom) < 0) {
+            forgetHeadroom();
+        }
+    }
+
+    private void forgetHeadroom() {
+        quantityHeadroom = UNKNOWN;
+        valueHeadroom = UNKNOWN;
+        messageHeadroom = UNKNOWN;
+    }
+
+    /** Reads the cache lines that an order needs. */
+    long prefetch() {
+        return ownerKey + valueHeadroom + tokenTimeNs;
+    }
+
+    private long bucket() {
+        return messageRate * TOKEN;
     }
 
     private boolean hasToken(long message, long nowNs) {
-        return messageRate == NO_LIMIT || message == paidMessage || spentAt(nowNs) + TOKEN <= bucket;
+        return messageRate == NO_LIMIT || message == paidMessage || spentAt(nowNs) + TOKEN <= bucket();
     }
 
     private long spentAt(long nowNs) {
@@ -239,14 +295,17 @@ public final class LimitSet {
         return carries != null && carries[index] > 0 ? Amounts.MOST : sum;
     }
 
-    void add(OrderUse use) {
-        openOrders += use.orders;
-        buyQuantity += use.buyQuantity;
-        sellQuantity += use.sellQuantity;
-        buyValue += use.buyValue;
-        sellValue += use.sellValue;
-        longSales += use.longSales;
-        if (((buyQuantity | sellQuantity | buyValue | sellValue | longSales) & -Amounts.MOST) != 0) {
+    /** Side 0 is that of buys. Sides come at random, so a mask is faster than a branch. */
+    void add(int side, int flags, long orders, long quantity, long value) {
+        long ifSell = -side;
+        openOrders += orders;
+        buyQuantity += quantity & ~ifSell;
+        sellQuantity += quantity & ifSell;
+        buyValue += value & ~ifSell;
+        sellValue += value & ifSell;
+        longSales += (flags & NewOrder.SHORT_SALE) == 0 ? quantity & ifSell : 0;
+        if (quantityHeadroom < 0
+                && ((buyQuantity | sellQuantity | buyValue | sellValue | longSales) & -Amounts.MOST) != 0) {
             carry();
         }
     }
@@ -267,31 +326,28 @@ public final class LimitSet {
         return sum & Amounts.MOST - 1;
     }
 
-    /**
-     * Takes a message's token from the throttle, and returns {@link #tokensAfterOne}. Another limit may have let it
-     * pass an empty bucket.
-     */
-    long pay(long message, long nowNs) {
-        if (message != paidMessage) {
+    /** Takes a message's token from the throttle, if there is one. Another limit may have let the message pass an empty bucket. */
+    void pay(long message, long nowNs) {
+        if (messageRate != NO_LIMIT && message != paidMessage) {
             paidMessage = message;
-            spentTokens = Math.min(spentAt(nowNs) + TOKEN, bucket);
+            spentTokens = Math.min(spentAt(nowNs) + TOKEN, bucket());
             tokenTimeNs = nowNs;
         }
-        return tokensAfterOne();
     }
 
-    /** Trades of the day that has begun last. */
-    void addTrades(long bought, long sold, long value) {
-        dayQuantity = Math.min(dayQuantity + bought + sold, Amounts.MOST);
+    void traded(int side, long quantity, long value, long nowNs) {
+        beginDay(nowNs);
+        dayQuantity = Math.min(dayQuantity + quantity, Amounts.MOST);
         dayValue = Math.min(dayValue + value, Amounts.MOST);
         if (restrictsSales) {
-            sold(sold - bought);
+            sold((2L * side - 1) * quantity);
         }
     }
 
     void busted(int side, long quantity, long tradeId) {
         if (restrictsSales && tradeId >= holdingTradeId) {
             sold(side == 0 ? quantity : -quantity);
+            forgetHeadroom();
         }
     }
 
@@ -299,7 +355,7 @@ public final class LimitSet {
         netSold = Math.max(-Amounts.MOST, Math.min(netSold + quantity, Amounts.MOST));
     }
 
-    void beginDay(long nowNs) {
+    private void beginDay(long nowNs) {
         if (nowNs >= dayEndNs) {
             dayQuantity = 0;
             dayValue = 0;
@@ -332,5 +388,6 @@ public final class LimitSet {
         spentTokens = history.spentTokens;
         tokenTimeNs = history.tokenTimeNs;
         dayStartHour = history.dayStartHour;
+        forgetHeadroom();
     }
 }

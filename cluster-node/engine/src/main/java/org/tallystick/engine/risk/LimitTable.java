@@ -6,195 +6,134 @@ import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import org.agrona.collections.Int2ObjectHashMap;
 import org.tallystick.codecs.types.Scope;
 import org.tallystick.engine.request.Owner;
 
-/** Finds the {@link LimitSet}s of participants, accounts and sessions. */
+/** Finds the {@link LimitSet}s of participants, accounts and sessions. Orders use the indexes, and never the sorted maps. */
 final class LimitTable {
     private static final int INSTRUMENT_BITS = 20;
-    private static final int OWNER_BITS = 33;
 
-    /** The sets of one owner. */
-    static final class Sets {
-        /** For all instruments; may be null. */
-        LimitSet general;
+    /** The sets of a participant, its accounts and its sessions, by {@link #key}. */
+    private record Firm(NavigableMap<Long, LimitSet> sets) {}
 
-        /** Null while it has none. */
-        private Int2ObjectHashMap<LimitSet> byInstrument;
+    /** By participant id; null for a participant without a set. */
+    private Firm[] firms = {};
 
-        /** Of a participant: its own sets and those of its accounts and sessions, by {@link #key}. */
-        private NavigableMap<Long, LimitSet> all;
+    /** All sets, by {@link #key}. */
+    private final NavigableMap<Long, LimitSet> all = new TreeMap<>();
 
-        /** Of a participant. */
-        private OrderLimits latest;
+    private final LimitIndex general = new LimitIndex();
 
-        LimitSet of(int instrumentId) {
-            return byInstrument == null ? null : byInstrument.get(instrumentId);
-        }
+    /** By instrument id; null for an instrument that no set names. */
+    private LimitIndex[] byInstrument = {};
 
-        private boolean isEmpty() {
-            return general == null && byInstrument == null;
-        }
-    }
-
-    private Sets[] participants = {};
-    private Sets[] accounts = {};
-    private final Int2ObjectHashMap<Sets> sessions = new Int2ObjectHashMap<>();
-
-    /** The sets that name an instrument, by that and then by owner. */
-    private final NavigableMap<Long, LimitSet> byInstrument = new TreeMap<>();
-
-    private int count;
-
-    /** Orders the sets of one participant by scope, owner and instrument. */
+    /** Orders sets by scope, owner and instrument. */
     static long key(Owner owner, int instrumentId) {
         return Owner.key(owner.scope(), owner.id()) << INSTRUMENT_BITS | Math.max(0, instrumentId);
     }
 
     int count() {
-        return count;
+        return all.size();
     }
 
-    /** Null unless the participant, or one of its accounts or sessions, has a limit. */
-    Sets participant(int id) {
-        return id < participants.length ? participants[id] : null;
+    /** Whether the participant, or one of its accounts or sessions, has a limit. */
+    boolean hasLimits(int participantId) {
+        return participantId < firms.length && firms[participantId] != null;
     }
 
-    Sets account(int id) {
-        return id < accounts.length ? accounts[id] : null;
+    /** An owner's set for an instrument, or for all with {@link Owner#NO_ID}; null if there is none. */
+    LimitSet get(Scope scope, int ownerId, int instrumentId) {
+        LimitIndex index = indexOf(instrumentId);
+        return index == null ? null : index.get(scope, ownerId);
     }
 
-    Sets session(int id) {
-        return sessions.isEmpty() ? null : sessions.get(id);
+    private LimitIndex indexOf(int instrumentId) {
+        return instrumentId == Owner.NO_ID ? general : indexOfOne(instrumentId);
     }
 
-    /** The sets in which an order counts; null where its participant has no limit. Valid until the next call. */
-    OrderLimits of(int participantId, int accountId, int sessionId, int instrumentId, Amounts amounts) {
-        Sets sets = participant(participantId);
-        if (sets == null) {
-            return null;
+    private LimitIndex indexOfOne(int instrumentId) {
+        return instrumentId < byInstrument.length ? byInstrument[instrumentId] : null;
+    }
+
+    /** Lets the limits begin with the sets that all orders of a session share. False if the participant has no limit. */
+    boolean findSession(int participantId, int sessionId, OrderLimits limits) {
+        if (!hasLimits(participantId)) {
+            return false;
         }
-        OrderLimits limits = sets.latest;
-        if (!limits.isFor(accountId, sessionId, instrumentId)) {
-            limits.begin(accountId, sessionId, instrumentId, amounts);
-            limits.add(sets);
-            limits.add(account(accountId));
-            limits.add(session(sessionId));
-        }
-        return limits;
+        limits.beginSession(
+                participantId,
+                sessionId,
+                general.get(Scope.PARTICIPANT, participantId),
+                general.get(Scope.SESSION, sessionId));
+        return true;
     }
 
-    /** To be called before a limit of the participant changes or is read. */
-    void settle(int participantId) {
-        Sets sets = participant(participantId);
-        if (sets != null) {
-            sets.latest.forget();
+    /** Adds the other sets in which an order counts. */
+    void collect(int participantId, int accountId, int sessionId, int instrumentId, OrderLimits limits) {
+        limits.add(general.get(Scope.ACCOUNT, accountId));
+        LimitIndex index = indexOfOne(instrumentId);
+        if (index != null) {
+            index.collect(participantId, accountId, sessionId, limits);
         }
+    }
+
+    long prefetch(int accountId, int instrumentId) {
+        LimitIndex index = indexOfOne(instrumentId & Integer.MAX_VALUE);
+        return general.prefetch(accountId) + (index == null ? 0 : index.prefetch(accountId));
     }
 
     NavigableMap<Long, LimitSet> allOf(int participantId) {
-        Sets sets = participant(participantId);
-        return sets == null ? Collections.emptyNavigableMap() : sets.all;
+        return hasLimits(participantId) ? firms[participantId].sets : Collections.emptyNavigableMap();
     }
 
     void setTimeBack(long nowNs) {
-        for (int id = 0; id < participants.length; id++) {
-            settle(id);
-            allOf(id).values().forEach(set -> set.setTimeBack(nowNs));
-        }
+        all.values().forEach(set -> set.setTimeBack(nowNs));
     }
 
     LimitSet add(Owner owner, int instrumentId) {
         LimitSet set = new LimitSet(owner, instrumentId);
-        int participantId = owner.participantId();
-        if (participant(participantId) == null) {
-            participants = put(participants, participantId, new Sets());
-            participants[participantId].all = new TreeMap<>();
-            participants[participantId].latest = new OrderLimits();
+        if (!hasLimits(owner.participantId())) {
+            firms = put(firms, owner.participantId(), new Firm(new TreeMap<>()));
         }
-        participants[participantId].all.put(key(owner, instrumentId), set);
-        if (setsOf(owner) == null) {
-            put(owner, new Sets());
+        if (indexOf(instrumentId) == null) {
+            byInstrument = put(byInstrument, instrumentId, new LimitIndex());
         }
-        Sets sets = setsOf(owner);
-        if (instrumentId == Owner.NO_ID) {
-            sets.general = set;
-        } else {
-            sets.byInstrument = sets.byInstrument == null ? new Int2ObjectHashMap<>() : sets.byInstrument;
-            sets.byInstrument.put(instrumentId, set);
-            byInstrument.put(placeOf(set), set);
-        }
-        count++;
+        Long key = key(owner, instrumentId);
+        all.put(key, set);
+        allOf(owner.participantId()).put(key, set);
+        indexOf(instrumentId).add(set);
         return set;
     }
 
     void remove(LimitSet set) {
-        Owner owner = set.owner();
-        Sets sets = setsOf(owner);
-        if (set.instrumentId() == Owner.NO_ID) {
-            sets.general = null;
-        } else {
-            sets.byInstrument.remove(set.instrumentId());
-            sets.byInstrument.compact();
-            byInstrument.remove(placeOf(set));
-            sets.byInstrument = sets.byInstrument.isEmpty() ? null : sets.byInstrument;
+        int participantId = set.owner().participantId();
+        Long key = key(set.owner(), set.instrumentId());
+        all.remove(key);
+        allOf(participantId).remove(key);
+        if (allOf(participantId).isEmpty()) {
+            firms[participantId] = null;
         }
-        if (sets.isEmpty() && owner.scope() != Scope.PARTICIPANT) {
-            put(owner, null);
+        LimitIndex index = indexOf(set.instrumentId());
+        index.remove(set);
+        if (index.isEmpty() && set.instrumentId() != Owner.NO_ID) {
+            byInstrument[set.instrumentId()] = null;
         }
-        NavigableMap<Long, LimitSet> all = allOf(owner.participantId());
-        all.remove(key(owner, set.instrumentId()));
-        if (all.isEmpty()) {
-            participants[owner.participantId()] = null;
-        }
-        count--;
     }
 
-    private static long placeOf(LimitSet set) {
-        return (long) set.instrumentId() << OWNER_BITS
-                | Owner.key(set.owner().scope(), set.owner().id());
+    List<LimitSet> ofInstrument(int instrumentId) {
+        LimitIndex index = indexOfOne(instrumentId);
+        return index == null ? List.of() : index.all();
     }
 
-    List<LimitSet> ofInstrument(long id) {
-        return new ArrayList<>(
-                byInstrument.subMap(id << OWNER_BITS, id + 1 << OWNER_BITS).values());
-    }
-
-    /** An owner's own sets. */
+    /** An owner's own sets. The owner of a session's sets need not name its participant. */
     List<LimitSet> ofOwner(Owner owner) {
-        List<LimitSet> found = new ArrayList<>();
-        Sets sets = setsOf(owner);
-        if (sets != null && sets.general != null) {
-            found.add(sets.general);
-        }
-        if (sets != null && sets.byInstrument != null) {
-            sets.byInstrument.values().forEach(found::add);
-        }
-        return found;
+        long first = key(owner, Owner.NO_ID);
+        return new ArrayList<>(all.subMap(first, first + (1 << INSTRUMENT_BITS)).values());
     }
 
-    private Sets setsOf(Owner owner) {
-        return switch (owner.scope()) {
-            case ACCOUNT -> account(owner.id());
-            case SESSION -> session(owner.id());
-            default -> participant(owner.id());
-        };
-    }
-
-    private void put(Owner owner, Sets sets) {
-        if (owner.scope() == Scope.ACCOUNT) {
-            accounts = put(accounts, owner.id(), sets);
-        } else if (sets == null) {
-            sessions.remove(owner.id());
-        } else {
-            sessions.put(owner.id(), sets);
-        }
-    }
-
-    private static Sets[] put(Sets[] table, int id, Sets sets) {
-        Sets[] roomy = id < table.length ? table : Arrays.copyOf(table, Math.max(id + 1, table.length * 2));
-        roomy[id] = sets;
+    private static <T> T[] put(T[] table, int id, T entry) {
+        T[] roomy = id < table.length ? table : Arrays.copyOf(table, 2 * Integer.highestOneBit(id | 1));
+        roomy[id] = entry;
         return roomy;
     }
 }

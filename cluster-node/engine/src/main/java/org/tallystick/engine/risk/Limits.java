@@ -27,6 +27,8 @@ public final class Limits implements OrderCheck {
     private static final Refusal EXCEEDED = new Refusal(RejectReason.LIMIT_EXCEEDED, null);
     private static final LimitKind[] KINDS = Arrays.copyOf(LimitKind.values(), LimitKind.NULL_VAL.ordinal());
 
+    private static final int LEAST_PREFETCHED_SETS = 256;
+
     /** What limits need to know of an instrument. */
     public interface Instruments {
         Amounts amounts(int instrumentId);
@@ -42,13 +44,15 @@ public final class Limits implements OrderCheck {
     private final LimitTable table = new LimitTable();
     private final OrderUse asked = new OrderUse();
 
+    /** The sets of the latest order, which is checked, entered and filled in a row. */
+    private final OrderLimits latest = new OrderLimits();
+
     private AccountOwners owners;
 
     /** The price at which each order is counted, by handle. */
     private long[] prices = {};
 
     private boolean isEmpty = true;
-    private OrderLimits latest = new OrderLimits();
     private long message;
     private long changes;
 
@@ -76,7 +80,6 @@ public final class Limits implements OrderCheck {
     public Problem set(LimitSetting limit, long nextTradeId) {
         Problem problem = LimitRules.check(limit);
         Owner owner = limit.owner();
-        table.settle(owner.participantId());
         LimitSet set = find(owner, limit.instrumentId());
         if (problem != null || set == null && limit.removes()) {
             return problem;
@@ -98,6 +101,7 @@ public final class Limits implements OrderCheck {
     private void changed() {
         isEmpty = table.count() == 0;
         changes++;
+        latest.forget();
     }
 
     /** Null where the owner has no limit for that instrument, or for all. */
@@ -106,7 +110,7 @@ public final class Limits implements OrderCheck {
     }
 
     private LimitSet open(Owner owner, int instrumentId) {
-        if (table.participant(owner.participantId()) == null) {
+        if (!table.hasLimits(owner.participantId())) {
             forEachOrder(new Owner(owner.participantId(), Owner.NO_ID, Owner.NO_ID), this::findFirstPrice);
         }
         LimitSet set = table.add(owner, instrumentId);
@@ -114,14 +118,12 @@ public final class Limits implements OrderCheck {
             if (instrumentId == Owner.NO_ID || instrumentId == orders.instrumentId(order)) {
                 Amounts amounts = instruments.amounts(orders.instrumentId(order));
                 long open = orders.leavesQty(order);
-                asked.clear();
-                asked.add(
+                set.add(
                         orders.sideIndex(order),
                         orders.flags(order),
                         1,
                         amounts.quantity(open),
                         amounts.value(prices[order], open));
-                set.add(asked);
             }
         });
         return set;
@@ -146,22 +148,20 @@ public final class Limits implements OrderCheck {
 
     /** The sets of a participant, its accounts and its sessions, by a key that is a place in the list of them. */
     public NavigableMap<Long, LimitSet> allOf(int participantId) {
-        table.settle(participantId);
         return table.allOf(participantId);
     }
 
     /** The messages a second that a participant may send in all instruments; 0 without such a limit, else at least 1. */
     public long messageRate(int participantId) {
-        LimitTable.Sets sets = table.participant(participantId);
-        LimitSetting rate = sets == null || sets.general == null ? null : sets.general.get(LimitKind.MESSAGE_RATE);
+        LimitSet set = table.get(Scope.PARTICIPANT, participantId, Owner.NO_ID);
+        LimitSetting rate = set == null ? null : set.get(LimitKind.MESSAGE_RATE);
         return rate == null ? 0 : Math.max(1, rate.value() / MessageLimits.DECIMAL_ONE);
     }
 
     /** The position limit of an order's account or participant, or null. The check of money applies it. */
     public LimitSetting positionLimit(Scope scope, OrderCandidate order) {
-        LimitTable.Sets sets =
-                scope == Scope.ACCOUNT ? table.account(order.accountId) : table.participant(order.participantId);
-        LimitSet set = sets == null ? null : sets.of(order.instrumentId);
+        int ownerId = scope == Scope.ACCOUNT ? order.accountId : order.participantId;
+        LimitSet set = table.get(scope, ownerId, order.instrumentId);
         return set == null ? null : set.get(LimitKind.POSITION);
     }
 
@@ -171,7 +171,7 @@ public final class Limits implements OrderCheck {
     }
 
     public boolean hasSession(int sessionId) {
-        return table.session(sessionId) != null;
+        return !table.ofOwner(new Owner(Owner.NO_ID, Owner.NO_ID, sessionId)).isEmpty();
     }
 
     public void forget(Owner owner) {
@@ -187,11 +187,18 @@ public final class Limits implements OrderCheck {
     }
 
     private void remove(List<LimitSet> sets) {
-        for (LimitSet set : sets) {
-            table.settle(set.owner().participantId());
-            table.remove(set);
-        }
+        sets.forEach(table::remove);
         changed();
+    }
+
+    /** Whether there are so many sets that they leave the CPU cache between their orders. */
+    public boolean isWorthPrefetching() {
+        return table.count() >= LEAST_PREFETCHED_SETS;
+    }
+
+    /** Reads the sets that an account's order will probably need. The ids may be any numbers. */
+    public long prefetch(int accountId, int instrumentId) {
+        return table.prefetch(accountId, instrumentId);
     }
 
     /** The orders that are checked from now on are of another message. */
@@ -222,20 +229,23 @@ public final class Limits implements OrderCheck {
     }
 
     private OrderLimits findLimits(int accountId, int sessionId, int instrumentId) {
-        OrderLimits limits = table.of(
-                owners.participantOf(accountId), accountId, sessionId, instrumentId, instruments.amounts(instrumentId));
-        latest = limits == null ? latest : limits;
-        return limits;
+        int participantId = owners.participantOf(accountId);
+        if (!latest.isOfSession(participantId, sessionId) && !table.findSession(participantId, sessionId, latest)) {
+            return null;
+        }
+        latest.begin(accountId, instrumentId, instruments.amounts(instrumentId));
+        table.collect(participantId, accountId, sessionId, instrumentId, latest);
+        return latest;
     }
 
     @Override
     public Refusal check(OrderCandidate order) {
-        LimitTable.Sets participant = table.participant(order.participantId);
-        if (participant == null) {
+        OrderLimits limits = limitsOf(order.accountId, order.sessionId, order.instrumentId);
+        boolean isPlain = order.way != OrderCandidate.Way.LINKED && (order.flags & NewOrder.SHORT_SALE) == 0;
+        if (limits == null || isPlain && limits.certainlyAllow(order.side, order.checkedPrice, order.quantity)) {
             return null;
         }
-        table.settle(order.participantId);
-        Amounts amounts = instruments.amounts(order.instrumentId);
+        Amounts amounts = limits.amounts();
         long quantity = amounts.quantity(order.quantity);
         long value = amounts.value(order.checkedPrice, order.quantity);
         if (order.leg == 0) {
@@ -246,9 +256,9 @@ public final class Limits implements OrderCheck {
             long open = orders.leavesQty(order.order);
             asked.add(order.side, order.flags, -1, -amounts.quantity(open), -amounts.value(prices[order.order], open));
         }
-        if (refuses(participant, order)
-                || refuses(table.account(order.accountId), order)
-                || refuses(table.session(order.sessionId), order)) {
+        if (refuses(Scope.PARTICIPANT, order.participantId, order, amounts)
+                || refuses(Scope.ACCOUNT, order.accountId, order, amounts)
+                || refuses(Scope.SESSION, order.sessionId, order, amounts)) {
             return EXCEEDED;
         }
         if (order.way == OrderCandidate.Way.LINKED) {
@@ -257,14 +267,14 @@ public final class Limits implements OrderCheck {
         return null;
     }
 
-    private boolean refuses(LimitTable.Sets sets, OrderCandidate order) {
-        if (sets == null) {
+    private boolean refuses(Scope scope, int ownerId, OrderCandidate order, Amounts amounts) {
+        LimitSet general = table.get(scope, ownerId, Owner.NO_ID);
+        LimitSet own = table.get(scope, ownerId, order.instrumentId);
+        if (general == null && own == null) {
             return false;
         }
-        LimitSet own = sets.of(order.instrumentId);
-        Amounts amounts = instruments.amounts(order.instrumentId);
         for (LimitKind kind : KINDS) {
-            LimitSet set = own != null && own.get(kind) != null ? own : sets.general;
+            LimitSet set = own != null && own.get(kind) != null ? own : general;
             if (set != null
                     && set.get(kind) != null
                     && set.refuses(kind, order, asked, amounts, message, clock.nowNs)) {
@@ -284,25 +294,40 @@ public final class Limits implements OrderCheck {
     /** The price or the open quantity of an order may have changed. */
     public void changed(int order, long previousOpen) {
         if (!isEmpty) {
-            count(limitsOf(order), order, previousOpen);
+            change(order, previousOpen);
         }
     }
 
     /** An order has ended without a fill. */
     public void ended(int order, long previousOpen) {
         if (!isEmpty) {
-            end(order, previousOpen);
+            end(order, previousOpen, false);
         }
     }
 
-    private void end(int order, long previousOpen) {
+    /** The same for the cancel of a resting limit order. The order is counted at its limit, which saves a cache miss. */
+    public void cancelled(int order, long previousOpen) {
+        if (!isEmpty) {
+            end(order, previousOpen, true);
+        }
+    }
+
+    private void change(int order, long previousOpen) {
         OrderLimits limits = limitsOf(order);
         if (limits != null) {
-            limits.countWhole(orders.sideIndex(order), orders.flags(order), prices[order], previousOpen, -1);
+            count(limits, order, previousOpen, priceNow(order));
         }
     }
 
-    /** The same by a replace that loses priority, which takes a token. */
+    private void end(int order, long previousOpen, boolean isAtItsLimit) {
+        OrderLimits limits = limitsOf(order);
+        if (limits != null) {
+            long price = isAtItsLimit ? Math.abs(orders.price(order)) : prices[order];
+            limits.uncount(orders.sideIndex(order), orders.flags(order), price, previousOpen);
+        }
+    }
+
+    /** An order was changed by a replace that loses priority, which takes a token. */
     public void replaced(int order, long previousOpen) {
         if (!isEmpty) {
             replace(order, previousOpen);
@@ -312,36 +337,54 @@ public final class Limits implements OrderCheck {
     private void enter(int order) {
         OrderLimits limits = limitsOf(order);
         if (limits != null) {
-            limits.countWhole(
-                    orders.sideIndex(order), orders.flags(order), findFirstPrice(order), orders.leavesQty(order), 1);
-            limits.pay(message, clock.nowNs);
+            long open = orders.leavesQty(order);
+            long quantity = limits.amounts().quantity(open);
+            long value = limits.amounts().value(findFirstPrice(order), open);
+            limits.countMessage(orders.sideIndex(order), orders.flags(order), 1, quantity, value, message, clock.nowNs);
         }
     }
 
     private void replace(int order, long previousOpen) {
         OrderLimits limits = limitsOf(order);
         if (limits != null) {
-            count(limits, order, previousOpen);
-            limits.pay(message, clock.nowNs);
+            long quantity = quantityChange(limits.amounts(), order, previousOpen);
+            long value = revalue(limits.amounts(), order, previousOpen, priceNow(order));
+            limits.countMessage(
+                    orders.sideIndex(order),
+                    orders.flags(order),
+                    ordersChange(order),
+                    quantity,
+                    value,
+                    message,
+                    clock.nowNs);
         }
     }
 
-    /** The limits may be null. */
-    private void count(OrderLimits limits, int order, long previousOpen) {
-        if (limits != null) {
-            long own = ownPrice(order);
-            count(limits, order, previousOpen, own == Orders.NO_PRICE ? prices[order] : Math.abs(own));
-        }
+    private long priceNow(int order) {
+        long own = ownPrice(order);
+        return own == Orders.NO_PRICE ? prices[order] : Math.abs(own);
     }
 
-    /** Counts the change since the order was counted last, and notes its price. */
     private void count(OrderLimits limits, int order, long previousOpen, long price) {
-        Amounts amounts = limits.amounts();
-        long open = orders.leavesQty(order);
-        long quantity = amounts.quantity(open) - amounts.quantity(previousOpen);
-        long value = amounts.value(price, open) - amounts.value(prices[order], previousOpen);
+        long quantity = quantityChange(limits.amounts(), order, previousOpen);
+        long value = revalue(limits.amounts(), order, previousOpen, price);
+        limits.count(orders.sideIndex(order), orders.flags(order), ordersChange(order), quantity, value);
+    }
+
+    /** -1 for an order with nothing open, otherwise 0. A branch would often be mispredicted. */
+    private long ordersChange(int order) {
+        return orders.leavesQty(order) - 1 >> Long.SIZE - 1;
+    }
+
+    private long quantityChange(Amounts amounts, int order, long previousOpen) {
+        return amounts.quantity(orders.leavesQty(order)) - amounts.quantity(previousOpen);
+    }
+
+    /** Notes an order's price, and returns the change of its value since the order was counted last. */
+    private long revalue(Amounts amounts, int order, long previousOpen, long price) {
+        long before = amounts.value(prices[order], previousOpen);
         prices[order] = price;
-        limits.count(orders.sideIndex(order), orders.flags(order), open == 0 ? -1 : 0, quantity, value);
+        return amounts.value(price, orders.leavesQty(order)) - before;
     }
 
     private long findFirstPrice(int order) {
@@ -377,9 +420,18 @@ public final class Limits implements OrderCheck {
     private void traded(int order, long price, long units) {
         OrderLimits limits = limitsOf(order);
         if (limits != null) {
-            Amounts amounts = limits.amounts();
-            count(limits, order, orders.leavesQty(order) + units);
-            limits.traded(orders.sideIndex(order), amounts.quantity(units), amounts.value(price, units), clock.nowNs);
+            long previousOpen = orders.leavesQty(order) + units;
+            long quantity = quantityChange(limits.amounts(), order, previousOpen);
+            long value = revalue(limits.amounts(), order, previousOpen, priceNow(order));
+            limits.countFill(
+                    orders.sideIndex(order),
+                    orders.flags(order),
+                    ordersChange(order),
+                    quantity,
+                    value,
+                    price,
+                    units,
+                    clock.nowNs);
         }
     }
 
@@ -387,15 +439,14 @@ public final class Limits implements OrderCheck {
         long quantity = instruments.amounts(trade.instrumentId).quantity(trade.quantity);
         for (int side = 0; side < 2; side++) {
             int accountId = trade.accountIds[side];
-            table.settle(owners.participantOf(accountId));
-            busted(table.participant(owners.participantOf(accountId)), trade, side, quantity);
-            busted(table.account(accountId), trade, side, quantity);
-            busted(table.session(trade.sessionIds[side]), trade, side, quantity);
+            busted(Scope.PARTICIPANT, owners.participantOf(accountId), trade, side, quantity);
+            busted(Scope.ACCOUNT, accountId, trade, side, quantity);
+            busted(Scope.SESSION, trade.sessionIds[side], trade, side, quantity);
         }
     }
 
-    private static void busted(LimitTable.Sets sets, RecentTrade trade, int side, long quantity) {
-        LimitSet own = sets == null ? null : sets.of(trade.instrumentId);
+    private void busted(Scope scope, int ownerId, RecentTrade trade, int side, long quantity) {
+        LimitSet own = table.get(scope, ownerId, trade.instrumentId);
         if (own != null) {
             own.busted(side, quantity, trade.tradeId);
         }
@@ -403,7 +454,7 @@ public final class Limits implements OrderCheck {
 
     /** The price at which an order is counted that has none of its own; {@link Orders#NO_PRICE} for all other orders. */
     public long keptPrice(int order) {
-        boolean isCounted = !isEmpty && table.participant(owners.participantOf(orders.accountId(order))) != null;
+        boolean isCounted = !isEmpty && table.hasLimits(owners.participantOf(orders.accountId(order)));
         return isCounted && !hasOwnPrice(order) ? prices[order] : Orders.NO_PRICE;
     }
 

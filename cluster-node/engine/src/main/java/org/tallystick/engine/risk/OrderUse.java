@@ -22,7 +22,7 @@ final class OrderUse {
         longSales = 0;
     }
 
-    /** Side 0 is that of buys. Sides come at random, so a mask is faster than a branch. */
+    /** Side 0 is that of buys. */
     void add(int side, int flags, long moreOrders, long quantity, long value) {
         long ifSell = -side;
         orders += moreOrders;

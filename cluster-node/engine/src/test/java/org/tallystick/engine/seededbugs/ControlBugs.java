@@ -36,25 +36,25 @@ final class ControlBugs {
     private static void addLimits(List<SeededBug> bugs) {
         bug(bugs, "a limit refuses what just reaches it")
                 .in("risk/LimitSet.java", "asked > most &&", "asked >= most &&");
-        bug(bugs, "trades that were added up are lost")
+        bug(bugs, "trades take nothing from the headroom")
                 .fromSeed(72)
-                .in("risk/OrderLimits.java", "side.traded += quantity;", "");
+                .in("risk/OrderLimits.java", "set.takeHeadroom(tradedQuantity, moreValue, 0);", "");
         bug(bugs, "the general limit beats the instrument's")
                 .fromSeed(5)
                 .in(
                         "risk/Limits.java",
-                        "own != null && own.get(kind) != null ? own : sets.general",
-                        "sets.general != null && sets.general.get(kind) != null ? sets.general : own");
+                        "own != null && own.get(kind) != null ? own : general",
+                        "general != null && general.get(kind) != null ? general : own");
         bug(bugs, "a replace counts on top of its order")
                 .fromSeed(3)
                 .in("risk/Limits.java", "if (order.order != Orders.NONE) {", "if (false) {");
         bug(bugs, "values are rounded down")
                 .fromSeed(3)
-                .in("risk/Amounts.java", "if (last % divisor != 0) {", "if (false) {");
+                .in("risk/Amounts.java", "(number - 1) / surplus + 1", "number / surplus");
         bug(bugs, "a new day keeps the traded value").fromSeed(29).in("risk/LimitSet.java", "dayValue = 0;", "");
         bug(bugs, "each side of a mass quote takes a token")
                 .fromSeed(12)
-                .in("risk/LimitSet.java", "if (message != paidMessage) {", "if (true) {");
+                .in("risk/LimitSet.java", " && message != paidMessage", "");
         bug(bugs, "a bust leaves the holding")
                 .fromSeed(95)
                 .in("market/Controls.java", "live.limits().busted(trade);", "");
