@@ -119,6 +119,9 @@ final class BookComparison {
                 .put("mix", mix());
         for (Subject subject : subjects) {
             note(notes, subject, details);
+            if (subject.contender == Contender.ENGINE) {
+                noteCostOfLimits(notes, ratios(subject, Contender.PLAIN_ENGINE), details);
+            }
         }
         if (details.has("market_ratio")) {
             // Readers of earlier releases know these keys. The market is the only book that the exchange runs.
@@ -156,7 +159,7 @@ final class BookComparison {
         String label = subject.contender.label;
         ThreadCost cost = subject.cost;
         Histogram times = subject.serviceTime;
-        List<Double> ratios = ratios(subject);
+        List<Double> ratios = ratios(subject, subject.contender.base());
         double ratio = Spread.of(ratios).median();
         if (!ratios.isEmpty() && subject.contender != Contender.PEER) {
             details.put(label.replace('-', '_') + "_ratio", EngineBenchmark.decimal(ratio));
@@ -208,10 +211,20 @@ final class BookComparison {
                 times.getValueAtPercentile(99.9));
     }
 
-    /** How many times as fast as its base a subject was in each round; empty without the base. */
-    private List<Double> ratios(Subject subject) {
+    /** There are no ratios unless the engine has limits. */
+    private void noteCostOfLimits(BenchNotes notes, List<Double> ratios, ObjectNode details) {
+        if (!ratios.isEmpty()) {
+            double ratio = Spread.of(ratios).median();
+            details.put("protected_ratio", EngineBenchmark.decimal(ratio));
+            ratios.forEach(notes.figure("the whole engine with limits to the same without, " + name, "ratio")::add);
+            notes.remark("%s: with limits, the whole engine has %.2f times the speed of plain-engine", name, ratio);
+        }
+    }
+
+    /** How many times as fast as a base a subject was in each round; empty without the base. */
+    private List<Double> ratios(Subject subject, Contender base) {
         return subjects.stream()
-                .filter(peer -> peer.contender == subject.contender.base())
+                .filter(peer -> peer.contender == base)
                 .flatMap(peer ->
                         IntStream.range(0, rounds).mapToObj(i -> peer.cost.cpuNs.get(i) / subject.cost.cpuNs.get(i)))
                 .toList();

@@ -17,11 +17,11 @@ public final class BookFactory {
         return switch (contender) {
             case MARKET, CLEARED_MARKET, MARKET_3, PERPETUAL_MARKET ->
                 () -> new MarketBook(terms.instruments(), terms.tickSize(), terms.lotSize(), funding);
-            case ENGINE, CLEARED_ENGINE, ENGINE_3, PERPETUAL_ENGINE, MMP_ENGINE -> {
+            case ENGINE, CLEARED_ENGINE, ENGINE_3, PERPETUAL_ENGINE, MMP_ENGINE, PLAIN_ENGINE -> {
                 WholeEngine.CommandTape tape = new WholeEngine.CommandTape(
                         instruments(terms),
                         operations,
-                        terms.isProtected(),
+                        terms.isProtected() && contender != Contender.PLAIN_ENGINE,
                         contender == Contender.MMP_ENGINE,
                         funding,
                         terms.bundleSize());

@@ -13,7 +13,8 @@ public enum Contender {
     ENGINE_3("engine-rules-3", "the whole engine under version 3"),
     PERPETUAL_MARKET("market", "our market"),
     PERPETUAL_ENGINE("engine", "the whole engine"),
-    MMP_ENGINE("mmp-engine", "the whole engine with market maker protection");
+    MMP_ENGINE("mmp-engine", "the whole engine with market maker protection"),
+    PLAIN_ENGINE("plain-engine", "the whole engine without limits");
 
     static final List<Contender> ALL = List.of(MARKET, ENGINE, PEER);
 

@@ -55,7 +55,7 @@ public record EngineBenchmark(
                 accounts, bundleSize);
         notes.remark("each row has its own compiled code; market and exchange-core get one operation at a time");
         if (isProtected) {
-            notes.remark("the whole engine has every limit, collar, bands and a schedule set");
+            notes.remark("the whole engine has every limit, collar, bands and a schedule set; plain-engine has none");
         }
         if (hasMmp) {
             notes.remark("mmp-engine protects every account and order; its ratio is to the row above it");
@@ -189,7 +189,11 @@ public record EngineBenchmark(
                 owners,
                 isProtected,
                 bundleSize);
-        ObjectNode details = new BookComparison(name, purpose, stream, times, contenders, terms, books).run(notes);
+        List<Contender> all = new ArrayList<>(contenders);
+        if (isProtected && purpose != Purpose.CLEARING && all.contains(Contender.ENGINE)) {
+            all.add(all.indexOf(Contender.ENGINE), Contender.PLAIN_ENGINE);
+        }
+        ObjectNode details = new BookComparison(name, purpose, stream, times, all, terms, books).run(notes);
         if (purpose == Purpose.CLEARING) {
             new PipelineComparison(stream, terms, books).run(name, rounds, notes, details);
         }

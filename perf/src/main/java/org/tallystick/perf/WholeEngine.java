@@ -183,7 +183,7 @@ final class WholeEngine implements BenchedBook {
                 tradingPhase(i + 1, TradingPhase.CONTINUOUS);
             }
             if (isProtected) {
-                protect();
+                protect(instruments.count());
             }
             if (hasMmp) {
                 protectMakers();
@@ -231,27 +231,39 @@ final class WholeEngine implements BenchedBook {
             }
         }
 
-        /** Every limit on participant, account and session, with collar, bands and a schedule; all too wide to be reached. */
-        private void protect() {
+        /**
+         * Every limit on participant, account and session, and collar, bands and a schedule for every instrument; all too
+         * wide to be reached. Each account has a holding in as many instruments as the capacity for limits allows.
+         */
+        private void protect(int instruments) {
             limit("participantId", 1);
             limit("targetSessionId", 1);
+            int holdings = Math.min(instruments, (MessageLimits.MAX_LIMIT_SETS - 2) / funding.accounts() - 1);
             for (int account = 1; account <= funding.accounts(); account++) {
                 limit("accountId", account);
-                command(widest(LimitKind.SHORT_SALES)
-                        .set("participantId", 1)
-                        .set("accountId", account)
-                        .set("instrumentId", 1)
-                        .set("limitValue", MessageLimits.MAX_DECIMAL));
+                for (int instrument = 1; instrument <= holdings; instrument++) {
+                    command(widest(LimitKind.SHORT_SALES)
+                            .set("participantId", 1)
+                            .set("accountId", account)
+                            .set("instrumentId", instrument)
+                            .set("limitValue", MessageLimits.MAX_DECIMAL));
+                }
             }
-            command(OperatorCommand.of("ProtectionRequest")
-                    .set("instrumentId", 1)
-                    .set("collar", "10")
-                    .set("dynamicBand", "2")
-                    .set("staticBand", "5")
-                    .set("minTicks", Integer.MAX_VALUE)
-                    .set("auctionSeconds", 120));
+            for (int instrument = 1; instrument <= instruments; instrument++) {
+                command(OperatorCommand.of("ProtectionRequest")
+                        .set("instrumentId", instrument)
+                        .set("collar", "10")
+                        .set("dynamicBand", "2")
+                        .set("staticBand", "5")
+                        .set("minTicks", Integer.MAX_VALUE)
+                        .set("auctionSeconds", 120));
+            }
             calendar("day", ABSENT, List.of(new ScheduledStep(Long.MAX_VALUE / 2, TradingPhase.CLOSED, 30)));
-            command(OperatorCommand.of("ScheduleRequest").set("instrumentId", 1).set("calendar", "day"));
+            for (int instrument = 1; instrument <= instruments; instrument++) {
+                command(OperatorCommand.of("ScheduleRequest")
+                        .set("instrumentId", instrument)
+                        .set("calendar", "day"));
+            }
         }
 
         /** Both limits on every account, too wide to be reached.  */

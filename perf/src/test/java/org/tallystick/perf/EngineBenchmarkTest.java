@@ -45,6 +45,7 @@ final class EngineBenchmarkTest {
                     details.at("/profiles/" + profile.label() + "/resting").asLong() > StreamMaker.resting(profile) / 2,
                     profile::label);
         }
+        assertTrue(details.at("/profiles/equity/protected_ratio").asDouble() > 0, details::toPrettyString);
         assertTrue(details.at("/engine/events").asLong() > OPERATIONS, details::toPrettyString);
         assertTrue(details.at("/engine/bytes_per_command").asDouble() < 1, details::toPrettyString);
         assertTrue(
@@ -58,7 +59,7 @@ final class EngineBenchmarkTest {
         assertEquals(details.at("/profiles/equity/digest"), details.at("/profiles/perpetual/digest"));
         assertTrue(details.at("/profiles/perpetual/engine/runs").asLong() > 2, details::toPrettyString);
         assertTrue(details.at("/profiles/perpetual/engine_ratio").asDouble() > 0, details::toPrettyString);
-        assertEquals(1 + 9 * profiles.size() + 4, notes.table().size());
+        assertEquals(1 + 10 * profiles.size() + 4, notes.table().size());
     }
 
     @Test

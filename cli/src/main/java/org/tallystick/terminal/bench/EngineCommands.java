@@ -84,7 +84,8 @@ final class EngineCommands {
         @Option(
                 names = "--protect",
                 description =
-                        "Gives the whole engine every limit on participant, account and session, and collar, bands and a schedule.")
+                        "Gives the whole engine every limit on participant, account and session, and collar, bands and a schedule."
+                                + " Also runs it without them, and reports the ratio.")
         private boolean isProtected;
 
         @Option(
