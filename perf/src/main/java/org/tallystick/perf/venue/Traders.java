@@ -178,8 +178,8 @@ final class Traders implements Peer, IdleStrategy {
     private int pollAll() {
         checkNotStopped.run();
         int work = 0;
-        for (int i = 0; i < connections.size(); i++) {
-            work += connections.get(i).poll();
+        for (ExchangeConnection connection : connections) {
+            work += connection.poll();
         }
         return work;
     }
@@ -197,8 +197,8 @@ final class Traders implements Peer, IdleStrategy {
 
     private boolean isQuoteInFlight() {
         long quotes = 0;
-        for (int i = 0; i < makers.size(); i++) {
-            quotes += makers.get(i).unacknowledged();
+        for (ExchangeSession maker : makers) {
+            quotes += maker.unacknowledged();
         }
         return quotes > 0;
     }
