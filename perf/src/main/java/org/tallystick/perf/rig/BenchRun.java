@@ -45,6 +45,9 @@ public record BenchRun(
     public static final String THROUGHPUT = "throughput";
 
     public static final String PROCESSOR_TIME = "processor time";
+    /** The benchmark whose climb and burst count even if all its rounds at steady rates have failed. */
+    private static final String VENUE = "venue";
+
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
@@ -190,12 +193,12 @@ public record BenchRun(
         return series.stream().allMatch(Series::isGood);
     }
 
-    /** Whether the values count: not where all rounds of the exchange failed. */
+    /** Whether the values count: not if all rounds of the exchange failed, unless failed rounds add no values. */
     @JsonIgnore
     public boolean isQuotable() {
         List<Series> own =
                 series.stream().filter(each -> each.name.startsWith(EXCHANGE)).toList();
-        return own.isEmpty() || own.stream().anyMatch(Series::isGood);
+        return VENUE.equals(bench) || own.isEmpty() || own.stream().anyMatch(Series::isGood);
     }
 
     /** Ratios and values that count. */

@@ -15,9 +15,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.tallystick.node.local.LocalShards;
+import org.tallystick.perf.rig.ThisMachine;
 
 /** A venue that a launcher starts in a new folder. Closing it kills its parts and deletes its data. */
 final class RunningVenue implements AutoCloseable {
+    /** Begins the JVM flag that marks a process as a part of a venue. */
+    static final String PART_FLAG = "-Dtally.venue=";
+
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final int PORTS = 100;
 
@@ -109,12 +113,21 @@ final class RunningVenue implements AutoCloseable {
         return parts.stream().allMatch(Part::isAlive);
     }
 
-    /** An orderly stop would complete a backup that nobody needs. {@code down} finds the parts of a failed start. */
+    /** An interrupted start has reported no process ids, so the parts are found by their flag and this venue's folder. */
+    private boolean isPart(ProcessHandle process) {
+        List<String> arguments = ThisMachine.argumentsOf(process.pid());
+        return arguments.stream().anyMatch(word -> word.startsWith(PART_FLAG))
+                && arguments.stream().anyMatch(word -> (word + "/").contains(folder + "/"));
+    }
+
+    /** An orderly stop would complete a backup that nobody needs. {@code down} frees the shared memory. */
     @Override
     public void close() throws IOException {
-        parts.forEach(part -> part.process().destroyForcibly());
+        List<ProcessHandle> running =
+                ProcessHandle.allProcesses().filter(this::isPart).toList();
+        running.forEach(ProcessHandle::destroyForcibly);
         long deadlineNs = System.nanoTime() + EXIT_NS;
-        while (parts.stream().anyMatch(part -> part.process().isAlive()) && System.nanoTime() - deadlineNs < 0) {
+        while (running.stream().anyMatch(ProcessHandle::isAlive) && System.nanoTime() - deadlineNs < 0) {
             pause();
         }
         try {

@@ -129,7 +129,7 @@ public final class VenueBenchmark implements Benchmark {
                         Durability.valueOf(setting("durability", Durability.DISK)),
                         Threading.valueOf(setting("threading", Threading.AUTO)))
                 .flags(ThisMachine.flagsOf(venue.parts.get(0).process().pid()).stream()
-                        .filter(flag -> !flag.startsWith("-Dtally.venue="))
+                        .filter(flag -> !flag.startsWith(RunningVenue.PART_FLAG))
                         .toList())
                 .remark("parts: "
                         + String.join(", ", venue.parts.stream().map(Part::name).toList()));

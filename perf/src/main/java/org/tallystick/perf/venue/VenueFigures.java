@@ -97,7 +97,7 @@ final class VenueFigures {
         remark(
                 failed == null
                         ? venue + " kept up with every rate of the climb, so its limit is higher"
-                        : venue + ": the climb ended" + at(failed.ratePerSecond()) + " with "
+                        : venue + ": the climb ended" + at(failed.ratePerSecond()) + ": "
                                 + failed.verdict().replace("FAIL: ", ""));
     }
 
