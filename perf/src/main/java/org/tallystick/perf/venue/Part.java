@@ -16,8 +16,13 @@ record Part(String name, String kind, ProcessHandle process, String address, Str
     static final int TIMEOUT_MS = 5_000;
 
     private static final String BACKUP_CHECKED = "backup_checked_timestamp_seconds";
+    private static final String HISTORY_BACKLOG = "gateway_history_lag_events";
+
+    /** The HTTP gateway's history keeps up to one batch for seconds, unless a query needs the batch. */
+    private static final int HISTORY_BATCH_EVENTS = 20_000;
+
     private static final Pattern PROGRESS = Pattern.compile("tallystick_(\\w*event_sequence|backup_last_event"
-            + "|\\w+_lag_seconds|" + BACKUP_CHECKED + ")(?:\\{[^}]*})? (-?\\d\\S*)");
+            + "|\\w+_lag_seconds|" + BACKUP_CHECKED + "|" + HISTORY_BACKLOG + ")(?:\\{[^}]*})? (-?\\d\\S*)");
 
     /**
      * How far the slowest reader in a part has come.
@@ -28,12 +33,15 @@ record Part(String name, String kind, ProcessHandle process, String address, Str
     record Position(long eventSeq, double lagSeconds) {
         static Position of(String metricsPage, long nowMs) {
             long eventSeq = Long.MAX_VALUE;
+            long unstored = 0;
             double lag = Double.NaN;
             for (var line : PROGRESS.matcher(metricsPage).results().toList()) {
                 String metric = line.group(1);
                 double value = Double.parseDouble(line.group(2));
                 if (BACKUP_CHECKED.equals(metric)) {
                     lag = value > 0 ? Math.max(0, nowMs / 1e3 - value) : Double.NaN;
+                } else if (HISTORY_BACKLOG.equals(metric)) {
+                    unstored = value > HISTORY_BATCH_EVENTS ? (long) value : 0;
                 } else if (metric.endsWith("_seconds")) {
                     lag = Double.isNaN(lag) ? value : Math.max(lag, value);
                 } else if (!metric.contains("checkpoint")) {
@@ -41,7 +49,7 @@ record Part(String name, String kind, ProcessHandle process, String address, Str
                     eventSeq = Math.min(eventSeq, (long) value);
                 }
             }
-            return new Position(eventSeq, lag);
+            return new Position(eventSeq - unstored, lag);
         }
     }
 

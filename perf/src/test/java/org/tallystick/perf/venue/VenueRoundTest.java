@@ -104,6 +104,9 @@ final class VenueRoundTest {
                 """, 0);
 
         assertEquals(new Part.Position(70, 2.5), position);
+        String gateway = "tallystick_gateway_event_sequence 90000\ntallystick_gateway_history_lag_events ";
+        assertEquals(90_000, Part.Position.of(gateway + "19000", 0).eventSeq());
+        assertEquals(40_000, Part.Position.of(gateway + "50000", 0).eventSeq());
         assertTrue(Double.isNaN(Part.Position.of("", 0).lagSeconds()));
     }
 
