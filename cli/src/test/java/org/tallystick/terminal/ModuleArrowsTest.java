@@ -59,7 +59,7 @@ class ModuleArrowsTest {
                     "gateway/http",
                     "gateway",
                     "codecs client-api admin store gateway-common",
-                    "org.eclipse.jetty" + JACKSON),
+                    "org.eclipse.jetty com.sun.management" + JACKSON),
             new Arrows(
                     "perf",
                     "perf",

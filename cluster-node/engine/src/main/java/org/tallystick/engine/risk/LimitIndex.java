@@ -96,10 +96,13 @@ final class LimitIndex {
     }
 
     private void recount(LimitSet set, int change) {
-        switch (set.owner().scope()) {
-            case ACCOUNT -> accounts += change;
-            case SESSION -> sessions += change;
-            default -> participants += change;
+        Scope scope = set.owner().scope();
+        if (scope == Scope.ACCOUNT) {
+            accounts += change;
+        } else if (scope == Scope.SESSION) {
+            sessions += change;
+        } else {
+            participants += change;
         }
         if (buckets.length < LEAST_ROOM * count()) {
             resize(buckets.length * 2);

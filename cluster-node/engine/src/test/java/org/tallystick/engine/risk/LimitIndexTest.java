@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.tallystick.engine.request.Owner;
+import org.tallystick.testing.Seeded;
 
 class LimitIndexTest {
     private final LimitIndex index = new LimitIndex();
@@ -22,7 +23,7 @@ class LimitIndexTest {
 
     @Test
     void shouldFindEachSetWhileGrowingAndShrinking() {
-        Random random = new Random(1);
+        Random random = new Random(Seeded.seed(1));
         List<LimitSet> sets = new ArrayList<>();
         // Scattered ids share buckets, and each id names three owners.
         random.ints(1, Integer.MAX_VALUE).distinct().limit(150).forEach(id -> {
