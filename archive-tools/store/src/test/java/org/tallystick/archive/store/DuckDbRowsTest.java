@@ -77,10 +77,12 @@ final class DuckDbRowsTest {
                         ", ", "SELECT ", " FROM " + rows.table().tableName() + " ORDER BY rowid"));
         try (Statement statement = store.connection().createStatement();
                 ResultSet stored = statement.executeQuery(query + " LIMIT 200")) {
-            for (int row = 0; stored.next(); row++) {
+            int row = 0;
+            while (stored.next()) {
                 for (int i = 0; i < columns.size(); i++) {
                     assertEquals(expected(rows, row, i), stored.getString(i + 1), columns.get(i)::name);
                 }
+                row++;
             }
         }
         assertEquals(
