@@ -46,6 +46,7 @@ def test_the_models_enclose_the_truth(results):
 
 
 @needs_data
+@pytest.mark.campaign
 def test_the_models_are_calibrated_on_recorded_markets(tmp_path):
     tally("flow", "import", "--format=mbo", *DATA.glob("cme-esh4-20231225/*.zst"), "--out", tmp_path / "es.csv")
     for flow, qty, start, end in [
