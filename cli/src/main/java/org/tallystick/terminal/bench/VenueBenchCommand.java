@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
             "Four firms connect to the nodes and trade with each other. Two market makers quote over TLS through the binary",
             "gateway; with nodes and feed processes alone, they connect to the nodes. It reports round trips, the highest",
             "rate at which every part keeps up, a burst, and each part's CPU time, lag and memory. A part that dies or lags",
-            "is named, and that round gives no figure. The defaults take about 15 minutes."
+            "is named, and that round gives no figure."
         },
         footer = {
             "  tally bench venue --out runs/venue",

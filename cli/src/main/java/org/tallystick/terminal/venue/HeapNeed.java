@@ -5,7 +5,7 @@ import org.tallystick.codecs.types.ClockMode;
 
 /**
  * The heap with which a part holds the exchange's capacity limits, including a snapshot and the collector's free space.
- * docs/operating/memory.md has the measurements.
+ * docs/operating/memory.md explains the estimate.
  */
 record HeapNeed(int baseMb, int orderBytes, int accountBytes) {
     private static final int MB_OF_GB = 1 << 10;
