@@ -170,10 +170,9 @@ public record FloodBenchmark(ClusterTerms terms, long roundNs, long warmUpNs, lo
 
         private Histogram trade(long durationNs) {
             SteadyLoad load = new SteadyLoad(quiet, quiet.idle, plan.terms.ratePerSecond());
-            load.run(durationNs);
-            load.awaitAnswers(MarketClient.TIMEOUT.toNanos());
+            Histogram times = load.round(durationNs);
             doubts.addAll(load.doubts());
-            return load.takeTimes();
+            return times;
         }
 
         /** Returns how long it took until the flooder's mass cancel got its response. */

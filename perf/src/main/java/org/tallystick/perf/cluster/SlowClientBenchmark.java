@@ -82,10 +82,9 @@ public record SlowClientBenchmark(ClusterTerms terms, long roundNs) implements B
     /** Every round begins and ends with nothing unanswered: a delay stays in its round. */
     private Histogram trade(ExchangeClient client, long durationNs, List<String> doubts) {
         SteadyLoad load = new SteadyLoad(client, client.idle, terms.ratePerSecond());
-        load.run(durationNs);
-        load.awaitAnswers(MarketClient.TIMEOUT.toNanos());
+        Histogram times = load.round(durationNs);
         doubts.addAll(load.doubts());
-        return load.takeTimes();
+        return times;
     }
 
     private static void noteTimes(BenchNotes notes, String series, ObjectNode details) {

@@ -54,6 +54,22 @@ final class SteadyLoad implements Peer.Answers {
         }
     }
 
+    /**
+     * Sends every message that is due within this time, and returns the round trips once all are answered. A pause near the
+     * end thus shows in the times, instead of leaving messages unsent.
+     */
+    Histogram round(long durationNs) {
+        long untilNs = System.nanoTime() + durationNs + TIMEOUT_NS;
+        end = 0;
+        while (schedule.dueNs(end) - schedule.dueNs(0) < durationNs) {
+            end++;
+        }
+        while (answered < end && System.nanoTime() - untilNs < 0) {
+            step();
+        }
+        return takeTimes();
+    }
+
     /** Sends so many messages as fast as they are answered. */
     static void send(Peer peer, IdleStrategy idle, long count, Benchmark.Listener listener) throws IOException {
         SteadyLoad load = new SteadyLoad(peer, idle, GREATEST_RATE);

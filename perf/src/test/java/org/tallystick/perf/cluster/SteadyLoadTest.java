@@ -1,5 +1,7 @@
 package org.tallystick.perf.cluster;
 
+import org.HdrHistogram.Histogram;
+import java.util.concurrent.locks.LockSupport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,6 +28,26 @@ final class SteadyLoadTest {
     }
 
     @Test
+    void shouldSendAndTimeWhatWasDueDuringAPauseAtTheEndOfARound() {
+        long pauseNs = TimeUnit.MILLISECONDS.toNanos(40);
+        long resumeNs = System.nanoTime() + pauseNs;
+        peer.onPoll = () -> {
+            while (System.nanoTime() - resumeNs < 0) {
+                LockSupport.parkNanos(pauseNs);
+            }
+            while (load.answered() < peer.sent) {
+                peer.answers.onAnswer(load.answered(), Peer.Answers.NOT_KNOWN);
+            }
+        };
+
+        Histogram times = load.round(TimeUnit.MILLISECONDS.toNanos(20));
+
+        assertEquals(20, times.getTotalCount());
+        assertTrue(times.getMinValue() >= pauseNs / 2);
+        assertEquals(List.of(), load.doubts());
+    }
+
+    @Test
     void shouldDoubtWhatIsNotAnswered() {
         load.run(TimeUnit.MILLISECONDS.toNanos(5));
 
@@ -47,6 +69,7 @@ final class SteadyLoadTest {
     private static final class Rehearsal implements Peer {
         private Answers answers;
         private long sent;
+        private Runnable onPoll = () -> {};
 
         @Override
         public void begin(Answers next, long count) {
@@ -61,6 +84,7 @@ final class SteadyLoadTest {
 
         @Override
         public int poll() {
+            onPoll.run();
             return 0;
         }
 
