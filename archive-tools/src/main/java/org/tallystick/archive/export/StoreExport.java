@@ -72,6 +72,7 @@ public record StoreExport(RowStore store, ExportOptions options, JobProgress pro
         long beginNs = System.nanoTime();
         try (store) {
             ExportCheckpoint from = open();
+            store.shareMachine();
             StoredTakeovers takeovers = new StoredTakeovers(store);
             FinishedWhenCaughtUp sink = new FinishedWhenCaughtUp(onWritten, takeovers);
             boolean isDuckDb = store.dialect() == Dialect.DUCKDB;

@@ -1,130 +1,169 @@
 package org.tallystick.archive.store;
 
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.StringJoiner;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.duckdb.DuckDBAppender;
-import org.duckdb.DuckDBConnection;
+import org.duckdb.DuckDBColumnType;
+import org.duckdb.DuckDBDataChunkWriter;
+import org.duckdb.DuckDBFunctions;
+import org.duckdb.DuckDBTableFunction;
+import org.duckdb.DuckDBTableFunctionBindInfo;
+import org.duckdb.DuckDBTableFunctionBuilder;
+import org.duckdb.DuckDBTableFunctionCallInfo;
+import org.duckdb.DuckDBTableFunctionInitInfo;
+import org.duckdb.DuckDBWritableVector;
 import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.ColumnKind;
 import org.tallystick.archive.table.TableRows;
 
 /**
- * Adds the rows of a batch to a DuckDB table. The driver's appender costs the same for every cell, NULL or not, and most columns have
- * one value in a whole batch. So a large batch passes only the columns that vary through a temporary table.
- *
- * @param columns those that the stored table has
+ * A table function through which DuckDB reads the rows of a batch. The driver's appender costs the same for every cell,
+ * and plans a statement for every 2,048 rows. Here one statement inserts a table's rows, and a column that has one value
+ * in all of them is a literal. Texts never are, so no participant's text becomes SQL. One insert runs at a time.
  */
-record DuckDbRows(DuckDBConnection connection, TableRows rows, List<Column> columns) {
-    /** Below this number of rows, the temporary table costs more than it saves. */
-    static final int LEAST_STAGED_ROWS = 4096;
+final class DuckDbRows implements DuckDBTableFunction<Void, Void, Void> {
+    private static final String FUNCTION = "tallystick_batch";
 
-    private static final String STAGE = "staged_rows";
+    private record Insert(String sql, PreparedStatement statement) {}
 
-    void appendTo(String catalog, String schema) throws SQLException {
-        String table = rows.table().tableName();
-        if (rows.count() < LEAST_STAGED_ROWS) {
-            try (DuckDBAppender appender = connection.createAppender(catalog, schema, table)) {
-                append(appender, IntStream.range(0, columns.size()).toArray(), false);
+    private final Map<String, Insert> lastInserts = new HashMap<>();
+    private TableRows rows;
+    /** The indexes of the columns that the function returns. */
+    private int[] supplied;
+
+    private int nextRow;
+
+    private DuckDbRows() {}
+
+    /** Makes the function known to all connections of a database. */
+    static DuckDbRows register(Connection connection) throws SQLException {
+        DuckDbRows function = new DuckDbRows();
+        try (DuckDBTableFunctionBuilder builder = DuckDBFunctions.tableFunction()) {
+            builder.withName(FUNCTION).withFunction(function).register(connection);
+        }
+        return function;
+    }
+
+    /** The stored table has the first {@code width} columns of the rows. */
+    void insert(Connection connection, String table, TableRows batch, int width) throws SQLException {
+        rows = batch;
+        try {
+            supplied = IntStream.range(0, width).filter(this::isSupplied).toArray();
+            String values = IntStream.range(0, width).mapToObj(this::valueOf).collect(Collectors.joining(", "));
+            prepare(connection, table, "INSERT INTO " + table + " SELECT " + values + " FROM " + FUNCTION + "()")
+                    .execute();
+        } finally {
+            rows = null;
+        }
+    }
+
+    /** Large batches mostly repeat a table's statement. Its connection closes the last one. */
+    private PreparedStatement prepare(Connection connection, String table, String sql) throws SQLException {
+        Insert last = lastInserts.get(table);
+        if (last == null || !last.sql.equals(sql) || last.statement.isClosed()) {
+            if (last != null) {
+                last.statement.close();
             }
-        } else {
-            stage(catalog + "." + schema + "." + table);
+            last = new Insert(sql, connection.prepareStatement(sql));
+            lastInserts.put(table, last);
         }
+        return last.statement;
     }
 
-    private void stage(String table) throws SQLException {
-        int[] varying = IntStream.range(0, columns.size()).filter(rows::varies).toArray();
-        run(IntStream.of(varying)
-                .mapToObj(i -> "c" + i + " " + stagedType(columns.get(i)))
-                .collect(Collectors.joining(", ", "CREATE TEMP TABLE " + STAGE + " (", ")")));
-        try (DuckDBAppender appender = connection.createAppender("temp", "main", STAGE)) {
-            append(appender, varying, true);
+    private Column column(int index) {
+        return rows.table().columns().get(index);
+    }
+
+    /** A function needs at least one column. */
+    private boolean isSupplied(int index) {
+        return index == 0 || rows.text(0, index) != null || rows.varies(index);
+    }
+
+    private String valueOf(int index) {
+        ColumnKind kind = column(index).kind();
+        if (IntStream.of(supplied).anyMatch(each -> each == index)) {
+            return kind == ColumnKind.WORD ? wordOf(index) : "c" + index;
         }
-        StringJoiner values = new StringJoiner(", ");
-        List<String> constants = new ArrayList<>();
-        for (int i = 0; i < columns.size(); i++) {
-            if (rows.varies(i)) {
-                values.add(columns.get(i).kind() == ColumnKind.WORD ? wordOf(i) : "c" + i);
-            } else {
-                values.add("?");
-                constants.add(constantOf(i));
-            }
+        long number = rows.number(0, index);
+        if (number == TableRows.ABSENT) {
+            return "NULL";
         }
-        try (PreparedStatement insert =
-                connection.prepareStatement("INSERT INTO " + table + " SELECT " + values + " FROM temp." + STAGE)) {
-            for (int i = 0; i < constants.size(); i++) {
-                insert.setString(i + 1, constants.get(i));
-            }
-            insert.execute();
-        }
-        run("DROP TABLE temp." + STAGE);
+        // An unsigned id keeps its 32 bits.
+        return "'" + (kind == ColumnKind.ID ? Integer.toString((int) number) : rows.shown(0, index)) + "'";
     }
 
-    /** As the appender stores it: an unsigned id keeps its 32 bits. */
-    private String constantOf(int column) {
-        long number = rows.number(0, column);
-        return columns.get(column).kind() == ColumnKind.ID && number != TableRows.ABSENT
-                ? Integer.toString((int) number)
-                : rows.shown(0, column);
-    }
-
-    private static String stagedType(Column column) {
-        return column.kind() == ColumnKind.WORD
-                ? "INTEGER"
-                : Dialect.DUCKDB.type(column).replace(" NOT NULL", "");
-    }
-
-    /** The word for the number in a staged column. The words come from the schema, and have no quotes. */
-    private String wordOf(int column) {
-        return IntStream.range(0, rows.count())
-                .map(row -> rows.number(row, column) == TableRows.ABSENT ? -1 : (int) rows.number(row, column))
-                .filter(word -> word >= 0)
-                .distinct()
-                .mapToObj(word ->
-                        "WHEN " + word + " THEN '" + columns.get(column).words().get(word) + "'")
-                .collect(Collectors.joining(" ", "CASE c" + column + " ", " END"));
-    }
-
-    private void run(String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
-    }
-
-    private void append(DuckDBAppender appender, int[] chosen, boolean hasWordNumbers) throws SQLException {
-        ColumnKind[] kinds = columns.stream()
-                .map(column -> hasWordNumbers && column.kind() == ColumnKind.WORD ? ColumnKind.ID : column.kind())
-                .toArray(ColumnKind[]::new);
+    /** The word for the number in a supplied column. The words come from the schema, and have no quotes. */
+    private String wordOf(int index) {
+        List<String> words = column(index).words();
+        boolean[] isListed = new boolean[words.size()];
         for (int row = 0; row < rows.count(); row++) {
-            appender.beginRow();
-            for (int column : chosen) {
-                append(appender, kinds[column], row, column);
+            long word = rows.number(row, index);
+            if (word != TableRows.ABSENT) {
+                isListed[(int) word] = true;
             }
-            appender.endRow();
         }
+        return IntStream.range(0, words.size())
+                .filter(word -> isListed[word])
+                .mapToObj(word -> "WHEN " + word + " THEN '" + words.get(word) + "'")
+                .collect(Collectors.joining(" ", "CASE c" + index + " ", " END"));
     }
 
-    private void append(DuckDBAppender appender, ColumnKind kind, int row, int column) throws SQLException {
-        if (kind.isText()) {
-            appender.append(rows.text(row, column));
+    private static DuckDBColumnType typeOf(ColumnKind kind) {
+        return switch (kind) {
+            case ID, WORD, FLAG -> DuckDBColumnType.INTEGER;
+            default -> kind.isText() || kind == ColumnKind.DECIMAL ? DuckDBColumnType.VARCHAR : DuckDBColumnType.BIGINT;
+        };
+    }
+
+    @Override
+    public Void bind(DuckDBTableFunctionBindInfo info) {
+        for (int index : supplied) {
+            info.addResultColumn("c" + index, typeOf(column(index).kind()));
+        }
+        return null;
+    }
+
+    @Override
+    public Void init(DuckDBTableFunctionInitInfo info) {
+        info.setMaxThreads(1);
+        nextRow = 0;
+        return null;
+    }
+
+    @Override
+    public long apply(DuckDBTableFunctionCallInfo info, DuckDBDataChunkWriter chunk) {
+        int count = (int) Math.min(chunk.capacity(), rows.count() - nextRow);
+        for (int i = 0; i < supplied.length && count > 0; i++) {
+            fill(chunk.vector(i), supplied[i], count);
+        }
+        nextRow += count;
+        return count;
+    }
+
+    private void fill(DuckDBWritableVector vector, int index, int count) {
+        DuckDBColumnType type = typeOf(column(index).kind());
+        if (type == DuckDBColumnType.VARCHAR) {
+            String[] texts = new String[count];
+            for (int i = 0; i < count; i++) {
+                texts[i] = rows.shown(nextRow + i, index);
+            }
+            vector.setStrings(0, texts);
             return;
         }
-        long value = rows.number(row, column);
-        if (value == TableRows.ABSENT) {
-            appender.appendNull();
-            return;
-        }
-        switch (kind) {
-            case ID -> appender.append((int) value);
-            case FLAG -> appender.append(value != 0);
-            case DECIMAL -> appender.append(TableRows.decimal(value));
-            case WORD -> appender.append(columns.get(column).words().get((int) value));
-            default -> appender.append(value);
+        for (int i = 0; i < count; i++) {
+            long value = rows.number(nextRow + i, index);
+            if (value == TableRows.ABSENT) {
+                vector.setNull(i);
+            } else if (type == DuckDBColumnType.INTEGER) {
+                vector.setInt(i, (int) value);
+            } else {
+                vector.setLong(i, value);
+            }
         }
     }
 }

@@ -66,6 +66,7 @@ final class DuckDbStore extends RowStore {
     private List<Integer> united = List.of();
 
     private DuckDBConnection connection;
+    private DuckDbRows batchRows;
     private Object fileKey;
     private long rowCount;
     private ViewScales scales;
@@ -371,6 +372,7 @@ final class DuckDbStore extends RowStore {
         connection = (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:", properties);
         use(connection);
         removeLibraryFile();
+        batchRows = DuckDbRows.register(connection);
         try {
             run("ATTACH " + literal(to) + " AS " + CATALOG + " (TYPE duckdb" + (isReadOnly ? ", READ_ONLY)" : ")"));
         } catch (SQLException e) {
@@ -407,7 +409,6 @@ final class DuckDbStore extends RowStore {
         }
     }
 
-    /** The driver's own switch of auto-commit does not reach an appender. */
     @Override
     void begin() throws SQLException {
         if (hasNewInstruments) {
@@ -447,7 +448,15 @@ final class DuckDbStore extends RowStore {
     void append(TableRows rows) throws SQLException {
         rowCount += rows.count();
         hasNewInstruments |= rows.table() == ExportTable.INSTRUMENTS || rows.table() == ExportTable.ASSETS;
-        new DuckDbRows(connection, rows, storedColumns(rows.table())).appendTo(CATALOG, schema);
+        String table = CATALOG + "." + schema + "." + rows.table().tableName();
+        whole.batchRows.insert(
+                connection, table, rows, storedColumns(rows.table()).size());
+    }
+
+    /** While a second thread works, the driver spins. On a busy machine that costs more than the work itself. */
+    @Override
+    public void shareMachine() {
+        working(() -> run("SET threads = 1"));
     }
 
     @Override

@@ -345,6 +345,11 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         return found[0];
     }
 
+    /** Tells an open store that it runs beside an exchange, where its CPU time matters more than its speed. */
+    public void shareMachine() {
+        // A database server has settings of its own.
+    }
+
     public final void finish() {
         working(this::complete);
     }

@@ -1,7 +1,5 @@
 package org.tallystick.archive.table;
 
-import static org.tallystick.archive.table.TableRows.ABSENT;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -74,16 +72,13 @@ final class Columns {
         ColumnKind kind = wanted == null ? ColumnKind.of(any) : wanted;
         return add(new Column(name, kind, isOptional, words(any), meaning), event -> {
             WireField field = field(event, name, fields);
-            if (kind.isText()) {
-                return (row, of) -> row.text(field == null ? null : of.text(field));
-            }
-            return (row, of) -> row.number(field == null ? ABSENT : of.number(field));
+            return field != null && kind.isText() ? (row, of) -> row.text(of.text(field)) : new FieldCells(field);
         });
     }
 
     private Columns add(Column column, Function<WireMessage, Cell> filling) {
         columns.add(column);
-        cells.forEach((event, ofEvent) -> ofEvent.add(filling.apply(event)));
+        cells.forEach((event, ofEvent) -> FieldCells.append(ofEvent, filling.apply(event)));
         return this;
     }
 
@@ -111,7 +106,7 @@ final class Columns {
     Columns owner(String name, String meaning, String path) {
         return add(new Column(name, ColumnKind.ID, true, List.of(), meaning), event -> {
             WireField field = field(event, name, path);
-            return (row, of) -> row.number(field == null ? ABSENT : of.owner(field));
+            return field == null ? new FieldCells(null) : (row, of) -> row.number(of.owner(field));
         });
     }
 
@@ -165,10 +160,8 @@ final class Columns {
 
     /** An id that later events may have, though none has it yet. */
     Columns futureId(String name, String meaning) {
-        return add(new Column(name, ColumnKind.ID, true, List.of(), meaning), event -> {
-            WireField field = field(event, name);
-            return (row, of) -> row.number(field == null ? ABSENT : of.number(field));
-        });
+        return add(
+                new Column(name, ColumnKind.ID, true, List.of(), meaning), event -> new FieldCells(field(event, name)));
     }
 
     /** The fields that have no column of their own, as JSON. */
@@ -247,9 +240,7 @@ final class Columns {
             ColumnKind kind = field.range().fitsInt() ? ColumnKind.ID : ColumnKind.of(field.wire());
             add(
                     new Column(field.export(), kind, true, field.wire().names(), meaning),
-                    event -> event.hasTaggedTerms()
-                            ? (row, of) -> row.number(of.tagged(field))
-                            : (row, of) -> row.number(ABSENT));
+                    event -> event.hasTaggedTerms() ? (row, of) -> row.number(of.tagged(field)) : new FieldCells(null));
         } else {
             optional(field.export(), meaning, field.name());
         }

@@ -60,12 +60,8 @@ public final class EventRow {
     /** Takes the only row out of the rows. */
     public EventRow(TableRows rows) {
         table = rows.table();
-        long numberBits = 0;
-        long textBits = 0;
-        for (int i = table.columns().size() - 1; i >= 0; i--) {
-            textBits |= rows.text(0, i) == null ? 0 : 1L << i;
-            numberBits |= rows.number(0, i) == ABSENT ? 0 : 1L << i;
-        }
+        long numberBits = rows.filled(0) & ~rows.textColumns();
+        long textBits = rows.filled(0) & rows.textColumns();
         hasNumber = numberBits;
         hasText = textBits;
         numbers = new long[Long.bitCount(numberBits)];

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.tallystick.codecs.schema.FieldKind;
 
-/** Rows of one table, kept and filled by column: texts as such, all else as numbers. The arrays are reused. A column has no array while all its values are NULL. */
+/** Rows of one table, kept and filled by column: texts as such, all else as numbers. The arrays are reused. A NULL is only a missing bit, so it costs next to nothing. */
 public final class TableRows {
     public static final long ABSENT = Long.MIN_VALUE;
 
@@ -18,6 +18,11 @@ public final class TableRows {
     private final List<TableRows> changedTables;
     private boolean isChanged;
     private int capacity = FIRST_CAPACITY;
+    /** For each row, a bit for each column that is not NULL. */
+    private long[] filled = new long[FIRST_CAPACITY];
+
+    private long filledInRow;
+    private long textColumns;
     private int count;
     private int committed;
     private int at;
@@ -41,12 +46,26 @@ public final class TableRows {
 
     /** Value of a column that holds no text: a word by its number, 1 for yes, {@link #ABSENT} for NULL. */
     public long number(int row, int column) {
-        return numbers[column] == null ? ABSENT : numbers[column][row];
+        return isFilled(row, column) && numbers[column] != null ? numbers[column][row] : ABSENT;
     }
 
     /** Value of a column of text; null for NULL. */
     public String text(int row, int column) {
-        return texts[column] == null ? null : texts[column][row];
+        return isFilled(row, column) && texts[column] != null ? texts[column][row] : null;
+    }
+
+    private boolean isFilled(int row, int column) {
+        return (filled[row] >>> column & 1) != 0;
+    }
+
+    /** A bit for each column that is not NULL. */
+    long filled(int row) {
+        return filled[row];
+    }
+
+    /** A bit for each column that has ever had a text. */
+    long textColumns() {
+        return textColumns;
     }
 
     /** Value of any column as text; null for NULL. */
@@ -68,11 +87,16 @@ public final class TableRows {
 
     /** Whether a column has more than one value; NULL counts as a value. */
     public boolean varies(int column) {
-        if (count < 2) {
+        for (int row = 1; row < count; row++) {
+            if (isFilled(row, column) != isFilled(0, column)) {
+                return true;
+            }
+        }
+        if (count < 2 || !isFilled(0, column)) {
             return false;
         }
         return numbers[column] == null
-                ? texts[column] != null && !Arrays.equals(texts[column], 0, count - 1, texts[column], 1, count)
+                ? !Arrays.equals(texts[column], 0, count - 1, texts[column], 1, count)
                 : !Arrays.equals(numbers[column], 0, count - 1, numbers[column], 1, count);
     }
 
@@ -110,6 +134,7 @@ public final class TableRows {
     public TableRows begin() {
         if (count == capacity) {
             capacity *= 2;
+            filled = Arrays.copyOf(filled, capacity);
             for (int i = 0; i < columns.size(); i++) {
                 if (numbers[i] != null) {
                     numbers[i] = Arrays.copyOf(numbers[i], capacity);
@@ -123,17 +148,18 @@ public final class TableRows {
             changedTables.add(this);
         }
         at = 0;
+        filledInRow = 0;
         return this;
     }
 
     /** Sets the next column to a number, a word's number, or {@link #ABSENT}. */
     public TableRows number(long value) {
-        if (numbers[at] == null && value != ABSENT) {
-            numbers[at] = new long[capacity];
-            Arrays.fill(numbers[at], 0, count, ABSENT);
-        }
-        if (numbers[at] != null) {
+        if (value != ABSENT) {
+            if (numbers[at] == null) {
+                numbers[at] = new long[capacity];
+            }
             numbers[at][count] = value;
+            filledInRow |= 1L << at;
         }
         at++;
         return this;
@@ -141,11 +167,13 @@ public final class TableRows {
 
     /** Sets the next column to a text; null is NULL. */
     public TableRows text(String value) {
-        if (texts[at] == null && value != null) {
-            texts[at] = new String[capacity];
-        }
-        if (texts[at] != null) {
+        if (value != null) {
+            if (texts[at] == null) {
+                texts[at] = new String[capacity];
+                textColumns |= 1L << at;
+            }
             texts[at][count] = value;
+            filledInRow |= 1L << at;
         }
         at++;
         return this;
@@ -157,6 +185,7 @@ public final class TableRows {
             throw new IllegalStateException(
                     "a row of " + table.tableName() + " has " + at + " columns of " + columns.size());
         }
+        filled[count] = filledInRow;
         count++;
     }
 }

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.ColumnKind;
 import org.tallystick.archive.table.ExportOptions;
@@ -20,7 +21,7 @@ import org.tallystick.archive.table.RowBatch;
 import org.tallystick.archive.table.TableRows;
 import org.tallystick.testing.Seeded;
 
-/** A large batch goes through a temporary table, and must store exactly its values. */
+/** A batch passes its columns as literals or through a table function, and must store exactly its values. */
 @Tag("slow")
 final class DuckDbRowsTest {
     private static final List<String> TEXTS = List.of("", "NULL", "it's \"?\"); --", "a\0b", "\uFFFD", "007", " x ");
@@ -28,13 +29,14 @@ final class DuckDbRowsTest {
 
     private final Random random = new Random(Seeded.seed(1));
 
-    @Test
-    void shouldStoreConstantAndVaryingColumnsOfEveryTable(@TempDir Path folder) throws SQLException {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2049})
+    void shouldStoreConstantAndVaryingColumnsOfEveryTable(int count, @TempDir Path folder) throws SQLException {
         try (RowStore store = RowStore.cache(folder.resolve("store.duckdb"))) {
             store.open(ExportOptions.ALL);
             RowBatch batch = new RowBatch(ExportOptions.ALL.tables());
             for (ExportTable table : ExportOptions.ALL.tables()) {
-                fill(batch.rows(table));
+                fill(batch.rows(table), count);
             }
             store.write(batch);
             for (ExportTable table : ExportOptions.ALL.tables()) {
@@ -43,10 +45,10 @@ final class DuckDbRowsTest {
         }
     }
 
-    private void fill(TableRows rows) {
+    private void fill(TableRows rows, int count) {
         List<Column> columns = rows.table().columns();
         int[] constants = random.ints(columns.size(), -1000, 1000).toArray();
-        for (int row = 0; row < DuckDbRows.LEAST_STAGED_ROWS; row++) {
+        for (int row = 0; row < count; row++) {
             rows.begin().number(row);
             for (int i = 1; i < columns.size(); i++) {
                 put(rows, columns.get(i), constants[i] < 0 ? random.nextInt(1000) : constants[i]);
