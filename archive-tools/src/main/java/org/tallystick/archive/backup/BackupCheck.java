@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.tallystick.archive.backup.Manifest.DataFile;
@@ -38,10 +39,16 @@ final class BackupCheck {
         each(1, newest.run(), this::run);
     }
 
-    /** Checks a merged increment, except for the contents of large snapshots, which no merge touches. */
-    void rewritten(long run) {
+    /** Checks what a merge wrote. It has not touched large snapshots, nor the files that the replaced increments have too. */
+    void rewritten(long run, Set<DataFile> replacedFiles) {
         ManifestFile holder = folder.checkComplete(run);
-        allButSnapshots(holder);
+        if (!replacedFiles.containsAll(holder.manifest().log().files())) {
+            log(holder);
+        }
+        if (!replacedFiles.containsAll(holder.manifest().events().files())) {
+            events(holder);
+        }
+        extras(holder);
         holder.manifest().snapshots().stream()
                 .filter(snapshot -> snapshot.files().stream().allMatch(holder::isPacked))
                 .forEach(snapshot -> snapshot(holder, snapshot));
@@ -206,13 +213,14 @@ final class BackupCheck {
     }
 
     private void run(ManifestFile holder) {
-        allButSnapshots(holder);
+        log(holder);
+        events(holder);
+        extras(holder);
         holder.manifest().snapshots().forEach(snapshot -> snapshot(holder, snapshot));
     }
 
-    private void allButSnapshots(ManifestFile holder) {
-        log(holder);
-        events(holder);
+    /** The attachments, and the index and pack of a merged increment. */
+    private void extras(ManifestFile holder) {
         for (Attachment attachment : holder.added()) {
             new Attachments(folder, holder.attachments()).check(attachment);
             onRead(attachment.file().length());

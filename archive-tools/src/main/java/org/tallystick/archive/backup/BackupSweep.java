@@ -8,7 +8,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tallystick.archive.backup.Manifest.DataFile;
 import org.tallystick.archive.source.JobProgress;
+import org.tallystick.node.storage.StorageException;
 
 /**
  * Deletes files of a backup. Manifests go before their data, and the newest first, so neither a crash nor a copy that is
@@ -31,13 +34,26 @@ final class BackupSweep {
         List<Path> data = folder.dataFiles(range.first(), range.last());
         data.removeIf(used::contains);
         if (!manifests.isEmpty() || !data.isEmpty()) {
-            new BackupCheck(folder, JobProgress.NONE).rewritten(range.last());
+            new BackupCheck(folder, JobProgress.NONE).rewritten(range.last(), streamFiles(manifests));
             disk.markMerged(folder);
             // The process that merged may have died before it forced these.
             disk.force(folder.manifestFile(range).getParent());
             disk.force(folder.manifestFile(range).getParent().getParent());
             delete(manifests);
             delete(data);
+        }
+    }
+
+    /** The files of log and events that these manifests name. A damaged manifest names none. */
+    private static Set<DataFile> streamFiles(List<Path> manifests) {
+        try {
+            return manifests.stream()
+                    .map(file -> ManifestFile.read(file).manifest())
+                    .flatMap(manifest -> Stream.of(manifest.log(), manifest.events()))
+                    .flatMap(part -> part.files().stream())
+                    .collect(Collectors.toSet());
+        } catch (StorageException e) {
+            return Set.of();
         }
     }
 
