@@ -1,5 +1,6 @@
 package org.tallystick.gateway.market;
 
+import java.util.Deque;
 import java.util.List;
 import org.agrona.collections.Int2IntHashMap;
 import org.tallystick.archive.table.EventRow;
@@ -18,10 +19,14 @@ public final class GatewayCommands {
     private static final int NOBODY = -1;
 
     private final Int2IntHashMap participantsBySession = new Int2IntHashMap(NOBODY);
-    private final Recent<MarketModel.Step> steps;
+    private final FairWindow<Kept> steps;
+    private long lastFirstSeq;
+
+    /** A transaction is whole as long as its first step is kept. */
+    private record Kept(MarketModel.Step step, boolean isFirst) {}
 
     GatewayCommands(int window) {
-        steps = new Recent<>(new Recent.Room(window), 0, step -> step.event().seq());
+        steps = new FairWindow<>(window);
     }
 
     void onSessionCreated(EventRow session) {
@@ -40,14 +45,26 @@ public final class GatewayCommands {
         if (sender == NOBODY) {
             return false;
         }
-        steps.add(step);
+        steps.add(sender, new Kept(step, step.firstSeq() != lastFirstSeq));
+        lastFirstSeq = step.firstSeq();
         return step.order() != null && step.order().participantId() == sender;
     }
 
     /** The steps of the transaction that has an event; null unless this window has the whole transaction. */
     List<MarketModel.Step> transaction(long eventSeq) {
-        List<MarketModel.Step> found = MarketModel.transaction(steps, eventSeq);
-        // The window has gaps, so the next transaction may have been found.
-        return found != null && found.get(0).firstSeq() <= eventSeq ? found : null;
+        for (Deque<Kept> share : steps.shares()) {
+            Kept at = share.stream()
+                    .filter(kept -> kept.step.event().seq() >= eventSeq)
+                    .findFirst()
+                    .orElse(null);
+            // A share has gaps, so a later transaction may have been found.
+            if (at != null && at.step.firstSeq() <= eventSeq) {
+                List<Kept> found = share.stream()
+                        .filter(kept -> kept.step.firstSeq() == at.step.firstSeq())
+                        .toList();
+                return found.get(0).isFirst ? found.stream().map(Kept::step).toList() : null;
+            }
+        }
+        return null;
     }
 }

@@ -83,7 +83,7 @@ final class KnownOrders {
     private final ArrayDeque<Known> ended = new ArrayDeque<>();
 
     /** Orders of HTTP clients that have left the window. They stay longer for the reason of {@link GatewayCommands}. */
-    private final ArrayDeque<Known> endedOfGateways = new ArrayDeque<>();
+    private final FairWindow<Known> endedOfGateways;
     /** A bit for the hash of each text id ever used: 4 MiB that spare the store most questions about unknown ones. */
     private final BitSet usedNames = new BitSet(1 << NAME_HASH_BITS);
 
@@ -91,6 +91,7 @@ final class KnownOrders {
 
     KnownOrders(int endedKept) {
         this.endedKept = endedKept;
+        endedOfGateways = new FairWindow<>(endedKept / 5);
     }
 
     boolean hasForgotten() {
@@ -158,14 +159,10 @@ final class KnownOrders {
 
     private void dropOldest() {
         Known oldest = ended.remove();
-        if (oldest.isOfGateway) {
-            endedOfGateways.add(oldest);
-            if (endedOfGateways.size() <= endedKept / 5) {
-                return;
-            }
-            oldest = endedOfGateways.remove();
+        Known dropped = oldest.isOfGateway ? endedOfGateways.add(oldest.order.participantId(), oldest) : oldest;
+        if (dropped != null) {
+            forget(dropped);
         }
-        forget(oldest);
     }
 
     private void forget(Known oldest) {

@@ -529,11 +529,11 @@ final class MarketModel {
 
     /** The steps of the transaction with an event; null where they are not all kept. */
     List<Step> transaction(long eventSeq) {
-        List<Step> recent = transaction(steps, eventSeq);
+        List<Step> recent = recentTransaction(eventSeq);
         return recent == null ? gatewayCommands.transaction(eventSeq) : recent;
     }
 
-    static List<Step> transaction(Recent<Step> steps, long eventSeq) {
+    private List<Step> recentTransaction(long eventSeq) {
         List<Step> at = steps.after(eventSeq - 1, 1);
         if (at.isEmpty() || !steps.hasAllAfter(Math.min(eventSeq, at.get(0).firstSeq) - 1)) {
             return null;
