@@ -382,8 +382,9 @@ public final class HistoryStore implements AutoCloseable {
         deletedNs = Long.MIN_VALUE;
         queries = new StoreQueries(store);
         damage = null;
+        HistoryPace pace = new HistoryPace(() -> liveSeq.getAsLong(), HistoryPace::machineLoad, System.nanoTime());
         RowSink sink = batch -> publish(batch.checkpoint().lastSeq(), () -> {
-            store.write(batch);
+            pace.write(() -> store.write(batch));
             batch.release();
             deleteOld(retention, batch.checkpoint().engineTimeNs());
             onSound();
@@ -395,7 +396,7 @@ public final class HistoryStore implements AutoCloseable {
             if (!verify(feed, source, from)) {
                 return;
             }
-            follow(feed, source, pulse);
+            follow(feed, source, pulse, pace);
             feed.finish();
         } catch (ContradictingNodesException e) {
             throw new ExportException("it is of a diverged history: " + e.getMessage(), e);
@@ -404,10 +405,9 @@ public final class HistoryStore implements AutoCloseable {
         }
     }
 
-    private void follow(ExportFeed feed, EventSource source, Pulse pulse) {
+    private void follow(ExportFeed feed, EventSource source, Pulse pulse, HistoryPace pace) {
         long flushedNs = System.nanoTime();
         long parkNs = PARK_NS;
-        HistoryPace pace = new HistoryPace(() -> liveSeq.getAsLong(), HistoryPace::machineLoad, flushedNs);
         while (!worker.isClosed()) {
             if (damage != null) {
                 throw damage;

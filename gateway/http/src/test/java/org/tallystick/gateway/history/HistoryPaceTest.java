@@ -3,6 +3,7 @@ package org.tallystick.gateway.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,6 +13,7 @@ final class HistoryPaceTest {
 
     private long nowNs;
     private long seq;
+    private long writingNs;
     private long eventsPerMs = 200;
     private double load = 1;
 
@@ -28,9 +30,17 @@ final class HistoryPaceTest {
         assertEquals(share, workingShare(pace), 0.01);
     }
 
+    @Test
+    void shouldCountTheTimeOfTheWriter() {
+        writingNs = 4 * ROUND_NS;
+
+        assertEquals(0.05, workingShare(new HistoryPace(() -> seq, () -> load, nowNs)), 0.02);
+    }
+
     private double workingShare(HistoryPace pace) {
         long workedNs = 0;
-        for (long endNs = nowNs + SPAN_NS; nowNs < endNs; workedNs += ROUND_NS) {
+        for (long endNs = nowNs + SPAN_NS; nowNs < endNs; workedNs += ROUND_NS + writingNs) {
+            pace.onWritten(writingNs);
             long passedNs = ROUND_NS + pace.pauseNs(nowNs);
             nowNs += passedNs;
             seq += eventsPerMs * TimeUnit.NANOSECONDS.toMillis(passedNs);
