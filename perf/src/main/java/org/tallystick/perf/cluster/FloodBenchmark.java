@@ -16,7 +16,6 @@ import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.session.Participant;
-import org.tallystick.flow.run.MarketClient;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;

@@ -45,7 +45,7 @@ record PartReading(
 
     /** Why the part did not keep up with a steady rate. */
     Optional<String> trouble(Duration tolerance) {
-        return breakdown().or(this::badState).or(() -> growth(tolerance));
+        return breakdown().or(this::badState).or(() -> growth(tolerance)).or(() -> slowCatchUp(tolerance));
     }
 
     private Optional<String> badState() {
@@ -60,10 +60,20 @@ record PartReading(
         double first = lagSeconds.get(0);
         double middle = lagSeconds.get((lagSeconds.size() - 1) / 2);
         double last = lagSeconds.get(lagSeconds.size() - 1);
-        double allowed = tolerance.toMillis() / 1e3 + ("backup".equals(kind) ? BACKUP_INTERVALS_SECONDS : 0);
-        return last > allowed && last > middle && middle > first
+        return last > allowedSeconds(tolerance) && last > middle && middle > first
                 ? Optional.of(String.format(Locale.ROOT, "%s lags: its backlog grew to %.1f s", name, last))
                 : Optional.empty();
+    }
+
+    /** Shows a backlog that the lag leaves out, such as that of the HTTP gateway's history. */
+    private Optional<String> slowCatchUp(Duration tolerance) {
+        return catchUpSeconds > 2 * allowedSeconds(tolerance)
+                ? Optional.of(String.format(Locale.ROOT, "%s lags: it took %.1f s to catch up", name, catchUpSeconds))
+                : Optional.empty();
+    }
+
+    private double allowedSeconds(Duration tolerance) {
+        return tolerance.toMillis() / 1e3 + ("backup".equals(kind) ? BACKUP_INTERVALS_SECONDS : 0);
     }
 
     private String explanation() {

@@ -59,6 +59,11 @@ final class VenueRoundTest {
     }
 
     @Test
+    void shouldNameAGatewayWhoseHistoryFallsBehind() {
+        assertEquals("FAIL: http lags: it took 13.0 s to catch up", verdict(part("http", "up", 13, 0.1, 0.1, 0.1)));
+    }
+
+    @Test
     void shouldNameOnlyTheDeadPartIfOthersWereNotWaitedFor() {
         assertEquals("FAIL: seal died (out of memory)", verdict(part("backup", "up", Double.NaN), DEAD));
     }
