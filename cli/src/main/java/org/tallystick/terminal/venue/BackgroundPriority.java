@@ -9,19 +9,19 @@ import java.util.List;
 import org.tallystick.node.local.Waiting;
 
 /**
- * The priority of the parts that no order depends on. Each has a tenth of the CPU weight of another part, and the lowest
+ * The priority of the parts that no order depends on. Each has a thirtieth of the CPU weight of another part, and the lowest
  * priority for the disk that is still served. So these parts yield to trading, and advance even on a saturated machine.
  */
 final class BackgroundPriority {
     /** With the value {@code off}, {@code venue up} changes no priority. */
     static final String VARIABLE = "TALLYSTICK_PRIORITIES";
 
-    private static final String NICE = "10";
+    private static final String NICE = "15";
     private static final String DISK_LEVEL = "7";
 
     /** The same for a unit. systemd gives each service a control group, whose default weights are 100. */
     static final String UNIT_SETTINGS = """
-            CPUWeight=10
+            CPUWeight=3
             IOWeight=10
             Nice=%s
             IOSchedulingClass=best-effort

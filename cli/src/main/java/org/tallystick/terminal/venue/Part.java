@@ -47,9 +47,17 @@ record Part(
     List<String> jvmFlags(String heap) {
         List<String> flags = new ArrayList<>(List.of(
                 "-Xms32m", "-XX:+ExitOnOutOfMemoryError", isGateway() ? "-XX:+UseParallelGC" : "-XX:+UseSerialGC"));
+        if (isGateway()) {
+            // A collection that takes every core delays the nodes.
+            flags.add(
+                    "-XX:ParallelGCThreads=" + Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
+        }
         // The launcher's add_gateway_heap has the same flags, with their reasons.
         if (isGateway() && HeapNeed.megabytesOf(heap) > 1 << 10) {
             flags.addAll(List.of("-XX:MaxNewSize=340m", "-XX:MinHeapFreeRatio=50"));
+            if (kind == PartKind.HTTP) {
+                flags.addAll(List.of("-Xms512m", "-XX:NewSize=64m", "-XX:NewRatio=1", "-XX:MaxTenuringThreshold=1"));
+            }
         }
         return flags;
     }
