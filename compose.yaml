@@ -125,6 +125,8 @@ services:
 
   gateway:
     <<: *process
+    # Twice the weight of a node, so that its live market keeps up with a burst.
+    cpu_shares: 2048
     command: ["gateway", "--data=/data/gateway", "--listen=0.0.0.0:8080", "--allow-plain-http", "--url=http://localhost:8080", "--metrics=0.0.0.0:9100", "--open-network"]
     environment:
       TALLY_SHARD_FILE: /keys/shards.properties

@@ -193,9 +193,7 @@ final class VenueUnitsCommand extends VenueJob {
                 quoted(launcher.toAbsolutePath().normalize().toString()) + " " + command,
                 part.isNode() ? "2 3 5" : "2",
                 watchdogSeconds(venue, part),
-                (part.kind().isBackground() ? BackgroundPriority.UNIT_SETTINGS : "")
-                        + SANDBOX
-                        + permissions(venue, part, command));
+                Priorities.unitSettings(part.kind()) + SANDBOX + permissions(venue, part, command));
     }
 
     /** A node first gets the time to deal with a stall by itself. */

@@ -150,7 +150,7 @@ final class VenueUpCommand extends VenueJob {
         due.addAll(setUp(desk));
         continueBackups();
         startServers(due);
-        lowerPriorities();
+        setPriorities();
         if (hasNewShards) {
             warn("new shards lack the customers and assets. 'tally shards check' prints the commands that add them");
         }
@@ -172,11 +172,9 @@ final class VenueUpCommand extends VenueJob {
     }
 
     /** Only once the parts are ready, because a start at a low priority would be slow on a busy machine. */
-    private void lowerPriorities() throws IOException {
-        if (!"off".equals(System.getenv(BackgroundPriority.VARIABLE))) {
-            running().stream()
-                    .filter(each -> each.kind().isBackground())
-                    .forEach(each -> BackgroundPriority.lower(each.handle()));
+    private void setPriorities() throws IOException {
+        if (!"off".equals(System.getenv(Priorities.VARIABLE))) {
+            running().forEach(each -> Priorities.set(each.kind(), each.handle()));
         }
     }
 

@@ -94,8 +94,8 @@ final class VenueUnitsTest {
         for (String part : List.of("export", "shard-0-backup", "shard-1-seal")) {
             assertEquals("3 10", setting(part, "CPUWeight") + " " + setting(part, "IOWeight"), part);
         }
-        for (String part :
-                List.of("http-0", "binary-0", "relay", "shard-0-node-0", "shard-0-feed-0", "shard-0-fix-0")) {
+        assertEquals("200", setting("http-0", "CPUWeight"));
+        for (String part : List.of("binary-0", "relay", "shard-0-node-0", "shard-0-feed-0", "shard-0-fix-0")) {
             assertEquals("", setting(part, "CPUWeight") + setting(part, "Nice"), part);
         }
     }
@@ -108,7 +108,7 @@ final class VenueUnitsTest {
         try {
             assertEquals("started", part.inputReader().readLine());
 
-            BackgroundPriority.lower(part.toHandle());
+            Priorities.set(PartKind.SEAL, part.toHandle());
 
             Path folder = Path.of("/proc/" + part.pid());
             Path session = folder.resolve("autogroup");

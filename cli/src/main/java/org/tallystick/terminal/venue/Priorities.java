@@ -9,18 +9,22 @@ import java.util.List;
 import org.tallystick.node.local.Waiting;
 
 /**
- * The priority of the parts that no order depends on. Each has a thirtieth of the CPU weight of another part, and the lowest
- * priority for the disk that is still served. So these parts yield to trading, and advance even on a saturated machine.
+ * The priorities of a venue's parts. A part that no order depends on has a thirtieth of a node's CPU weight, and the lowest
+ * priority for the disk that is still served. So it yields to trading, and advances even on a saturated machine.
+ *
+ * <p>An HTTP gateway has twice a node's weight. Its live market costs more for each command than the leader does, so with
+ * an equal share of a saturated machine it would fall behind, and stop trading.
  */
-final class BackgroundPriority {
+final class Priorities {
     /** With the value {@code off}, {@code venue up} changes no priority. */
     static final String VARIABLE = "TALLYSTICK_PRIORITIES";
 
     private static final String NICE = "15";
+    private static final String HTTP_NICE = "-3";
     private static final String DISK_LEVEL = "7";
 
-    /** The same for a unit. systemd gives each service a control group, whose default weights are 100. */
-    static final String UNIT_SETTINGS = """
+    /** systemd gives each service a control group, whose default weights are 100. */
+    private static final String BACKGROUND_UNIT = """
             CPUWeight=3
             IOWeight=10
             Nice=%s
@@ -31,25 +35,36 @@ final class BackgroundPriority {
     /** Linux lets users other than root change one session's priority in 100 ms. */
     private static final Duration TO_WRITE = Duration.ofMillis(500);
 
-    private BackgroundPriority() {}
+    private Priorities() {}
 
-    /** Lowers the priority of a process that leads its own session, as far as the system has the means. */
-    static void lower(ProcessHandle process) {
+    /** The lines of a part's unit. */
+    static String unitSettings(PartKind kind) {
+        if (kind == PartKind.HTTP) {
+            return "CPUWeight=200\n";
+        }
+        return kind.isBackground() ? BACKGROUND_UNIT : "";
+    }
+
+    /** Sets the priority of a process that leads its own session, as far as the system and the user have the means. */
+    static void set(PartKind kind, ProcessHandle process) {
         Path folder = Path.of("/proc", Long.toString(process.pid()));
         String[] threads = folder.resolve("task").toFile().list();
         List<String> ids = threads == null ? List.of(Long.toString(process.pid())) : List.of(threads);
         // Linux divides the CPU among sessions before it looks at the nice value of a thread.
         Path session = folder.resolve("autogroup");
-        if (Files.isWritable(session)) {
-            Waiting.until(TO_WRITE, () -> write(session));
+        if (kind == PartKind.HTTP) {
+            write(session, HTTP_NICE);
+            run(ids, "renice", HTTP_NICE, "-p");
+        } else if (kind.isBackground()) {
+            Waiting.until(TO_WRITE, () -> !Files.isWritable(session) || write(session, NICE));
+            run(ids, "renice", NICE, "-p");
+            run(ids, "ionice", "-c", "2", "-n", DISK_LEVEL, "-p");
         }
-        run(ids, "renice", NICE, "-p");
-        run(ids, "ionice", "-c", "2", "-n", DISK_LEVEL, "-p");
     }
 
-    private static boolean write(Path session) {
+    private static boolean write(Path session, String nice) {
         try {
-            Files.writeString(session, NICE);
+            Files.writeString(session, nice);
             return true;
         } catch (IOException e) {
             return false;
