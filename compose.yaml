@@ -11,10 +11,10 @@ x-process: &process
   # DuckDB unpacks its library here, and loads it.
   tmpfs: ["/tmp:exec,mode=1777"]
 
-# For a backup, a sealer or an export that you add: a thirtieth of the CPU weight of the services that trade.
+# For a backup, a sealer or an export that you add: a tenth of the CPU weight of the services that trade.
 x-background: &background
   <<: *process
-  cpu_shares: 36
+  cpu_shares: 102
   restart: unless-stopped
 
 x-node: &node

@@ -9,7 +9,7 @@ import java.util.List;
 import org.tallystick.node.local.Waiting;
 
 /**
- * The priorities of a venue's parts. A part that no order depends on has a thirtieth of a node's CPU weight, and the lowest
+ * The priorities of a venue's parts. A part that no order depends on has a tenth of a node's CPU weight, and the lowest
  * priority for the disk that is still served. So it yields to trading, and advances even on a saturated machine.
  *
  * <p>An HTTP gateway has twice a node's weight. Its live market costs more for each command than the leader does, so with
@@ -19,13 +19,13 @@ final class Priorities {
     /** With the value {@code off}, {@code venue up} changes no priority. */
     static final String VARIABLE = "TALLYSTICK_PRIORITIES";
 
-    private static final String NICE = "15";
+    private static final String NICE = "10";
     private static final String HTTP_NICE = "-3";
     private static final String DISK_LEVEL = "7";
 
     /** systemd gives each service a control group, whose default weights are 100. */
     private static final String BACKGROUND_UNIT = """
-            CPUWeight=3
+            CPUWeight=10
             IOWeight=10
             Nice=%s
             IOSchedulingClass=best-effort

@@ -92,7 +92,7 @@ final class VenueUnitsTest {
         install();
 
         for (String part : List.of("export", "shard-0-backup", "shard-1-seal")) {
-            assertEquals("3 10", setting(part, "CPUWeight") + " " + setting(part, "IOWeight"), part);
+            assertEquals("10 10", setting(part, "CPUWeight") + " " + setting(part, "IOWeight"), part);
         }
         assertEquals("200", setting("http-0", "CPUWeight"));
         for (String part : List.of("binary-0", "relay", "shard-0-node-0", "shard-0-feed-0", "shard-0-fix-0")) {
@@ -112,9 +112,9 @@ final class VenueUnitsTest {
 
             Path folder = Path.of("/proc/" + part.pid());
             Path session = folder.resolve("autogroup");
-            assertTrue(Integer.parseInt(Files.readString(folder.resolve("stat")).split(" ")[18]) >= 15);
+            assertTrue(Integer.parseInt(Files.readString(folder.resolve("stat")).split(" ")[18]) >= 10);
             assertTrue(Files.notExists(session)
-                    || Files.readString(session).strip().endsWith("nice 15"));
+                    || Files.readString(session).strip().endsWith("nice 10"));
             assertEquals(
                     "best-effort: prio 7\n", run(new ProcessBuilder("ionice", "-p", Long.toString(part.pid())), 0));
         } finally {
