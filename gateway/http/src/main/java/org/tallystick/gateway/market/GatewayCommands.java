@@ -52,19 +52,25 @@ public final class GatewayCommands {
 
     /** The steps of the transaction that has an event; null unless this window has the whole transaction. */
     List<MarketModel.Step> transaction(long eventSeq) {
-        for (Deque<Kept> share : steps.shares()) {
-            Kept at = share.stream()
-                    .filter(kept -> kept.step.event().seq() >= eventSeq)
-                    .findFirst()
-                    .orElse(null);
-            // A share has gaps, so a later transaction may have been found.
-            if (at != null && at.step.firstSeq() <= eventSeq) {
-                List<Kept> found = share.stream()
-                        .filter(kept -> kept.step.firstSeq() == at.step.firstSeq())
+        return steps.shares().stream()
+                .map(share -> transactionIn(share, eventSeq))
+                .filter(found -> !found.isEmpty() && found.get(0).isFirst)
+                .findFirst()
+                .map(found -> found.stream().map(Kept::step).toList())
+                .orElse(null);
+    }
+
+    /** A share has gaps, so its next step may be of a later transaction. */
+    private static List<Kept> transactionIn(Deque<Kept> share, long eventSeq) {
+        long firstSeq = share.stream()
+                .filter(kept -> kept.step.event().seq() >= eventSeq)
+                .mapToLong(kept -> kept.step.firstSeq())
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
+        return firstSeq > eventSeq
+                ? List.of()
+                : share.stream()
+                        .filter(kept -> kept.step.firstSeq() == firstSeq)
                         .toList();
-                return found.get(0).isFirst ? found.stream().map(Kept::step).toList() : null;
-            }
-        }
-        return null;
     }
 }
