@@ -12,8 +12,8 @@ import org.tallystick.node.local.Waiting;
  * The priorities of a venue's parts. A part that no order depends on has a tenth of a node's CPU weight, and the lowest
  * priority for the disk that is still served. So it yields to trading, and advances even on a saturated machine.
  *
- * <p>An HTTP gateway has twice a node's weight. Its live market costs more for each command than the leader does, so with
- * an equal share of a saturated machine it would fall behind, and stop trading.
+ * <p>An HTTP gateway has twice a node's weight. Its live market costs about as much as the leader does, so with
+ * an equal share of a saturated machine it could fall behind, and stop trading.
  */
 final class Priorities {
     /** With the value {@code off}, {@code venue up} changes no priority. */
