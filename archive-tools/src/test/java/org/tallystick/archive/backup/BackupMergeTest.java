@@ -337,6 +337,29 @@ final class BackupMergeTest {
     }
 
     @Test
+    void shouldKeepLargeFilesUnreadAndLeaveTheirDamageToVerify() throws IOException {
+        List<Path> events = files(plain.path()).stream()
+                .filter(file -> file.toString().contains("-events-"))
+                .toList();
+        long smallest = events.stream()
+                .mapToLong(file -> plain.path().resolve(file).toFile().length())
+                .min()
+                .orElseThrow();
+        reset(plain.path());
+        Path damaged = to().resolve(events.get(1));
+        TestFiles.flipFile(damaged, 40, 1);
+
+        merge(new CrashingDisk(), 8 * smallest, true);
+
+        assertTrue(new BackupFolder(to()).range(2).isMerged());
+        assertFalse(Files.exists(new BackupFolder(to()).manifestFile(RunRange.single(2))), "the sweep has run");
+        assertTrue(files(to()).containsAll(events));
+        assertRejected(damaged + " was changed", () -> Backup.open(to()).verify(NONE));
+        TestFiles.flipFile(damaged, 40, 1);
+        assertEquals(all(plain), all(Backup.open(to())));
+    }
+
+    @Test
     void shouldMergeAcrossDirectoriesButNotAcrossBlocks() throws IOException {
         BackupFolder folder = merged().folder;
         // Renumbering the merged increment saves writing thousands.
