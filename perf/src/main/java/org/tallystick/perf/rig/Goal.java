@@ -42,7 +42,7 @@ public record Goal(
                     "ratio",
                     false,
                     0.3),
-            new Goal("defaults", "", "", 0, TO_BEST_ECHO, "ratio", false, 0.7),
+            new Goal("defaults", "", "", 0, TO_BEST_ECHO, "ratio", false, 0.75),
             new Goal("defaults", "", "", 0, "throughput of tallystick to echo", "ratio", false, 1),
             new Goal("defaults", "", "", 0, "commands a second", "1/s", false, 100_000),
             new Goal("throughput", "3", "memory", 0, "throughput of tallystick-disk", "ratio", false, 0.2),
