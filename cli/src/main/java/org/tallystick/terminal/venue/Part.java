@@ -52,7 +52,7 @@ record Part(
             flags.add(
                     "-XX:ParallelGCThreads=" + Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
         }
-        // The launcher's add_gateway_heap has the same flags, with their reasons.
+        // The launcher's add_gateway_heap has the same flags, with their reasons. VenueUnitsTest compares the two.
         if (isGateway() && HeapNeed.megabytesOf(heap) > 1 << 10) {
             flags.addAll(List.of("-XX:MaxNewSize=340m", "-XX:MinHeapFreeRatio=50"));
             if (kind == PartKind.HTTP) {

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.terminal.shell.Typed;
+import org.tallystick.testing.LauncherFlags;
 import org.tallystick.testing.TestJvm;
 
 /** The sandbox, the user and the secrets of the systemd units. */
@@ -37,6 +40,16 @@ final class VenueUnitsTest {
 
         public static void main(String... names) {
             Stream.of(names).map(System::getenv).forEach(System.out::println);
+        }
+    }
+
+    /** Prints the directory of its main thread below {@code /proc}, and waits. */
+    static final class Waits {
+        private Waits() {}
+
+        public static void main(String... none) throws IOException {
+            System.out.println(Files.readSymbolicLink(Path.of("/proc/thread-self")));
+            System.in.readAllBytes();
         }
     }
 
@@ -112,7 +125,7 @@ final class VenueUnitsTest {
 
             Path folder = Path.of("/proc/" + part.pid());
             Path session = folder.resolve("autogroup");
-            assertTrue(Integer.parseInt(Files.readString(folder.resolve("stat")).split(" ")[18]) >= 10);
+            assertTrue(Integer.parseInt(Priorities.niceOf(folder)) >= 10);
             assertTrue(Files.notExists(session)
                     || Files.readString(session).strip().endsWith("nice 10"));
             assertEquals(
@@ -120,6 +133,43 @@ final class VenueUnitsTest {
         } finally {
             part.destroy();
         }
+    }
+
+    @Test
+    @Tag("process")
+    void shouldLeaveThePriorityThatAThreadHasChosenSinceTheLastUp() throws Exception {
+        Stream.of("setsid", "renice").forEach(VenueUnitsTest::assumeInstalled);
+        Process part = new ProcessBuilder(
+                        Stream.concat(Stream.of("setsid"), TestJvm.of(List.of(), Waits.class).command().stream())
+                                .toList())
+                .start();
+        try {
+            Path thread = Path.of("/proc").resolve(part.inputReader().readLine());
+            Priorities.set(PartKind.HTTP, part.toHandle());
+            run(new ProcessBuilder("renice", "19", "-p", thread.getFileName().toString()), 0);
+
+            Priorities.set(PartKind.HTTP, part.toHandle());
+
+            assertEquals("19", Priorities.niceOf(thread));
+        } finally {
+            part.destroy();
+        }
+    }
+
+    @Tag("process")
+    @ParameterizedTest
+    @CsvSource({"HTTP,gateway,4g", "HTTP,gateway,1g", "FIX,fix,3g", "BINARY,binary,2g"})
+    void shouldSizeTheGenerationsOfAGatewayAsTheLauncherDoes(PartKind kind, String command, String heap)
+            throws IOException {
+        Part gateway = new Part("gateway", kind, 0, 0, null, null, null, List.of(), null);
+        Map<String, String> started = LauncherFlags.effective(gateway.jvmFlags(heap));
+        Map<String, String> launched = LauncherFlags.of(dir, "-Xmx" + heap, command);
+        started.remove("-Xms", "-Xms32m");
+        Stream.of(started, launched)
+                .forEach(flags ->
+                        flags.keySet().removeIf(name -> !name.matches(".*(Xms|New|HeapFree|Tenuring|Use.*GC).*")));
+
+        assertEquals(launched, started);
     }
 
     @Test

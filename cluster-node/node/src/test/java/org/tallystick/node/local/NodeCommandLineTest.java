@@ -4,18 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.testing.LauncherFlags;
 
 final class NodeCommandLineTest {
     private static final String PROGRAM = "org.example.Node";
@@ -46,29 +43,10 @@ final class NodeCommandLineTest {
     })
     void shouldGiveTheSameFlagsAsTheLauncher(String heap, String own, @TempDir Path home) throws Exception {
         List<String> flags = Stream.ofNullable(own).toList();
-        Path bin = Files.createDirectory(home.resolve("bin"));
-        Files.copy(Path.of("../../scripts/tally"), bin.resolve("tally"));
-        Files.createFile(home.resolve("tally.jar"));
-        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"17\"");
-        Files.writeString(bin.resolve("java"), "#!/bin/sh\necho \"$@\"\n");
-        assertTrue(bin.resolve("java").toFile().setExecutable(true));
-        ProcessBuilder launcher = new ProcessBuilder("bash", bin + "/tally", "node", "run");
-        launcher.environment().keySet().retainAll(List.of("PATH"));
-        launcher.environment().put("JAVA_HOME", home.toString());
-        launcher.environment().put("TALLY_JAVA_OPTS", "-Xmx" + heap + " " + String.join(" ", flags));
 
-        String launched = new String(launcher.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-        assertEquals(effective(command(heap, flags)), effective(List.of(launched.split(" "))));
-    }
-
-    /** The last value of each -X flag. The jar's manifest opens packages for the launcher. */
-    private static Map<String, String> effective(List<String> command) {
-        Map<String, String> flags = new TreeMap<>();
-        command.stream()
-                .filter(word -> word.startsWith("-X"))
-                .forEach(flag -> flags.put(flag.replaceAll("=.*|(?<=-Xm[sx]).*", ""), flag));
-        return flags;
+        assertEquals(
+                LauncherFlags.effective(command(heap, flags)),
+                LauncherFlags.of(home, "-Xmx" + heap + " " + String.join(" ", flags), "node", "run"));
     }
 
     @Test
