@@ -7,6 +7,8 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** The recent items of many participants. Only a participant with at least an equal share loses one, so none can push the others out. */
 final class FairWindow<T> {
@@ -32,6 +34,17 @@ final class FairWindow<T> {
             byParticipant.remove(loserId);
         }
         return loser.remove();
+    }
+
+    /** Removes each participant's oldest items as long as they match, and passes them on. */
+    void dropWhile(Predicate<T> isOld, Consumer<T> dropped) {
+        byParticipant.values().removeIf(share -> {
+            while (!share.isEmpty() && isOld.test(share.peek())) {
+                size--;
+                dropped.accept(share.remove());
+            }
+            return share.isEmpty();
+        });
     }
 
     private int largest() {

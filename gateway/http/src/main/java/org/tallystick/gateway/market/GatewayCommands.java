@@ -50,6 +50,10 @@ public final class GatewayCommands {
         return step.order() != null && step.order().participantId() == sender;
     }
 
+    void dropUpTo(long seq) {
+        steps.dropWhile(kept -> kept.step.event().seq() <= seq, kept -> {});
+    }
+
     /** The steps of the transaction that has an event; null unless this window has the whole transaction. */
     List<MarketModel.Step> transaction(long eventSeq) {
         return steps.shares().stream()

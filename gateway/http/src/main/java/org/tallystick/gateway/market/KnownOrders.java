@@ -175,6 +175,7 @@ final class KnownOrders {
             isCut = true;
             forget(ended.remove());
         }
+        endedOfGateways.dropWhile(known -> known.order.last().seq() <= seq, this::forget);
     }
 
     private void name(Known known) {

@@ -327,6 +327,7 @@ final class MarketModel {
         rooms().forEach(room -> room.dropUpTo(lastSeq));
         mmpRoom.dropUpTo(lastSeq);
         orders.dropUpTo(lastSeq);
+        gatewayCommands.dropUpTo(lastSeq);
     }
 
     void endRound() {
