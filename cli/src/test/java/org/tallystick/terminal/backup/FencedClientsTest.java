@@ -134,7 +134,8 @@ final class FencedClientsTest {
         try (ExchangeConnection stranger =
                 GatewayEndpoint.at(binary.url()).withKey(exchange.key()).open("", new ConnectionListener() {})) {
             Polling.await(() -> String.valueOf(stranger.lastFailure()).contains(OLD), stranger::poll);
-            assertTrue(binary.obstacle().contains(OLD));
+            // The gateway refuses the client first, and then notes the site.
+            Polling.await(() -> String.valueOf(binary.obstacle()).contains(OLD), stranger::poll);
         }
         assertEquals(503, order("first").statusCode());
         assertFalse(log.toString().contains("drops"), log::toString);

@@ -229,8 +229,12 @@ final class VenueAgeTest {
     }
 
     private Sizes measure(LocalCluster cluster, GatewayProcess gateway, String moment) throws IOException {
-        // The store has then written its rows.
-        operator.await("/statement?limit=1", answer -> answer.status() == 200);
+        // A query makes the history write its rows. Each of its two batches keeps its arrays until it is written nearly
+        // empty.
+        for (int writes = 0; writes < 3; writes++) {
+            pay("deposit", "OPERATOR/long", "USD", 1);
+            operator.await("/statement?limit=1", answer -> answer.status() == 200);
+        }
         cluster.snapshot(LocalCluster.TIMEOUT);
         long nodeHeap = liveHeap(cluster.status().nodes().get(0).pid(), "node-" + moment);
         String metrics = WebClient.HTTP
