@@ -1,5 +1,7 @@
 #!/usr/bin/env bash
 # Checks format and lint of client/cpp, and that every generated C++ codec compiles. Maven must have generated them.
+#
+#   --codecs  checks only the codecs
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -8,9 +10,10 @@ codecs=$PWD/codecs/target/cpp
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 
-clang-format --dry-run --Werror "$cpp"/include/tallystick/*.h "$cpp"/{src,tests,example}/*.{h,cpp}
-
 printf '#include "%s"\n' "$codecs"/*/*.h | "${TALLYSTICK_CXX:-g++}" -std=c++17 -Wall -Wextra -Werror -fsyntax-only -x c++ -
+[[ ${1:-} != --codecs ]] || { echo "the C++ codecs compile" && exit; }
+
+clang-format --dry-run --Werror "$cpp"/include/tallystick/*.h "$cpp"/{src,tests,example}/*.{h,cpp}
 
 # One translation unit, because the headers cost most. Its name makes the static analyzer look into the included sources.
 all=$scratch/UnifiedSource.cpp
