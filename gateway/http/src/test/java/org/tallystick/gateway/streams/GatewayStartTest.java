@@ -282,6 +282,7 @@ final class GatewayStartTest {
     /** Without the numbers that may have any digits. */
     private static String shown(JsonNode answer) {
         return answer.toString()
+                .replaceAll("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z", "")
                 .replaceAll(
                         "\"(time|created|checksum|clusterID|clOrdId|credential|expires|peers|gateways?|address|session|\\w*[sS]eq)\":(\"[^\"]*\"|\\d+|\\[[^]]*])",
                         "");
