@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.proof.SealFolder;
@@ -37,12 +38,33 @@ public record PurgeJob(RemoteExchange exchange, Path seal, KeptPart keep) {
 
     /** Returns what was removed, or would be. */
     public PurgePlan run(Backup backup, boolean isDryRun, JobProgress progress) {
+        return run(backup, List.of(), consent -> {}, isDryRun, progress);
+    }
+
+    /**
+     * The same for a cluster with several backups.
+     *
+     * @param otherBackups the metrics address of each other running backup
+     * @param onConsent receives what this backup would allow
+     */
+    public PurgePlan run(
+            Backup backup,
+            List<String> otherBackups,
+            Consumer<PurgeConsent> onConsent,
+            boolean isDryRun,
+            JobProgress progress) {
+        // A backup that is down must not cost a verification at each attempt.
+        otherBackups.forEach(PurgeConsent::ask);
         List<PurgePlan.Reader> readers = readers(backup);
         for (int attempt = 1; ; attempt++) {
             List<NodeArchive> members = new ArrayList<>();
             try {
                 exchange.members().forEach(member -> members.add(connect(members.size(), member)));
-                PurgePlan plan = PurgePlan.of(members, backup, keep, readers, progress);
+                PurgePlan own = PurgePlan.of(members, backup, keep, readers, progress);
+                onConsent.accept(PurgeConsent.of(backup, own));
+                PurgePlan plan = own.within(otherBackups.stream()
+                        .map(address -> PurgeConsent.ask(address).bound("the backup at " + address, members))
+                        .toList());
                 if (!isDryRun) {
                     plan.run(members);
                 }

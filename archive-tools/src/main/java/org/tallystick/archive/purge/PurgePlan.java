@@ -81,6 +81,18 @@ public record PurgePlan(List<Removal> removals, Bound log, Bound events) {
         return plan;
     }
 
+    /** The part of this plan that further bounds leave. */
+    public PurgePlan within(List<Bound> others) {
+        List<Bound> bounds = new ArrayList<>(List.of(log, events));
+        bounds.addAll(others);
+        Bound ofLog = Collections.min(bounds, Comparator.comparingLong(Bound::log));
+        Bound ofEvents = Collections.min(bounds, Comparator.comparingLong(Bound::events));
+        List<Removal> left = new ArrayList<>();
+        removals.forEach(each ->
+                add(left, each.member, each.isLog, each.recording, each.isLog ? ofLog.log() : ofEvents.events()));
+        return new PurgePlan(List.copyOf(left), ofLog, ofEvents);
+    }
+
     public long bytes() {
         return removals.stream().mapToLong(Removal::bytes).sum();
     }

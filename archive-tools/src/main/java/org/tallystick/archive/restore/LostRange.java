@@ -49,7 +49,7 @@ public record LostRange(long restoredSeq, long lastSeq, boolean isRetired, Strin
             long endSeq = reader.nextSeq() - 1;
             if (reader.firstSeq() - 1 > point.seq) {
                 gaps.add("events " + (point.seq + 1) + " to " + (reader.firstSeq() - 1)
-                        + " are purged. Name the old site's backup with --backup");
+                        + " are purged. Name the old site's backup with another --backup");
             }
             if (endSeq < point.seq) {
                 gaps.add("the record ends with event " + endSeq + ", before the restore point. Try another node");

@@ -39,6 +39,7 @@ import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.RecordingWriter;
 import org.tallystick.node.storage.RestoreMarker;
+import org.tallystick.node.storage.RestorePoint;
 import org.tallystick.node.storage.StorageException;
 
 /**
@@ -93,6 +94,25 @@ final class NodeCopy implements AutoCloseable {
         }
     }
 
+    /** Whether the folder holds a restore of no more of the same exchange, on which its node has logged nothing. */
+    static boolean holdsUnused(Path folder, RecordSpan span) {
+        return RestorePoint.unusedIn(folder)
+                .filter(point -> point.clusterId() == span.clusterId()
+                        && point.eventSeq() <= span.eventsTo().eventSeq())
+                .filter(point -> {
+                    Recording log = NodeFolder.open(folder).log();
+                    return log != null && log.stopPosition() == point.logEnd();
+                })
+                .isPresent();
+    }
+
+    /** Notes the restore point, which the member compares with those of the others before its first election. */
+    void note(RecordSpan span, boolean isShard, long takeoverId) {
+        EventStreamPoint end = span.eventsTo();
+        new RestorePoint(span.clusterId(), end.eventSeq(), end.runningHash(), markedEnd(span), takeoverId, isShard)
+                .write(folder.path(), RestorePoint.Stage.UNCHECKED);
+    }
+
     private static long markedEnd(RecordSpan span) {
         return RecordingWriter.endOf(span.source().log(), span.logTo(), RestoreMarker.LENGTH);
     }
@@ -108,6 +128,7 @@ final class NodeCopy implements AutoCloseable {
     /** The same for a folder whose data is only a part of what other members have. */
     void beginAnew() throws IOException {
         CopyNote.write(folder.path());
+        RestorePoint.remove(folder.path());
         IoUtil.delete(folder.archive().toFile(), false);
         Files.deleteIfExists(new LogEntries(folder.cluster()).file());
         Files.deleteIfExists(folder.path().resolve(HighWaterMarkFormat.FILE_NAME));

@@ -28,9 +28,9 @@ public final class Restore {
         }
     }
 
-    /** Whether a node's folder holds nothing, or only what this restore has written. */
+    /** Whether a node's folder holds nothing, only what this restore has written, or an older restore that never ran. */
     public static boolean isEmpty(Path folder, RecordSpan span) {
-        return !NodeCopy.holdsData(folder) || NodeCopy.holds(folder, span);
+        return !NodeCopy.holdsData(folder) || NodeCopy.holds(folder, span) || NodeCopy.holdsUnused(folder, span);
     }
 
     /** Keeps a node from starting on an empty folder, where it would begin a new exchange, until a restore has filled it. */
@@ -71,7 +71,7 @@ public final class Restore {
                 }
             }
             for (NodeCopy copy : copies) {
-                if (NodeCopy.holds(copy.path(), span)) {
+                if (isEmpty(copy.path(), span)) {
                     copy.beginAnew();
                 } else {
                     copy.begin();
@@ -83,6 +83,9 @@ public final class Restore {
             NodeCopy.checkRoom(copies, span);
             for (NodeCopy copy : copies) {
                 copy.restore(span, isShard, takeoverId, progress);
+                if (members.size() < members.get(0).members().size()) {
+                    copy.note(span, isShard, takeoverId);
+                }
             }
             for (NodeCopy copy : copies) {
                 copy.finish();

@@ -356,13 +356,18 @@ public final class SealWriter implements AutoCloseable {
         }
     }
 
+    /** Keeps what a consistency proof from the present size needs, because another sealer may sign that size. */
+    void noteSize() {
+        signedSizes.set((int) (tree.size() % TILE));
+    }
+
     /** Signs all events so far. The cluster's id counts only for the first checkpoint. */
     void sign(long clusterId, Checkpoint place, long logTimeNs) {
         if (refusal != null) {
             throw new IllegalStateException(refusal);
         }
         String origin = origin(state == null ? clusterId : known.clusterId());
-        signedSizes.set((int) (tree.size() % TILE));
+        noteSize();
         SealState next = new SealState(
                 SignedCheckpoint.sign(origin, tree.size(), tree.root(), key),
                 place,

@@ -28,6 +28,9 @@ import org.tallystick.codecs.schema.Names;
  * Seals the events that a majority of its sources has. It signs at the end of a block, and when it ends. Every
  * checkpoint costs disk space forever, so blocks in which nothing else happened share one checkpoint a minute. It
  * follows a restored exchange into a new generation.
+ *
+ * <p>The record alone decides which blocks get a checkpoint. So each of several sealers can extend the others' checkpoints
+ * without reading events, also those of a time in which it was down.
  */
 public final class Sealer {
     private static final long LEAST_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -57,7 +60,12 @@ public final class Sealer {
     /** Whether the sources were seen to be of the seal's exchange. */
     private boolean isConfirmed;
 
-    private boolean hasActivity;
+    private boolean isCheckpointDue = true;
+
+    /** Whether the open block has another event than its end. */
+    private boolean isBlockActive;
+
+    private long blockTimeNs;
     private long signedNs = System.nanoTime() - IDLE_INTERVAL_NS;
     private long blockNs = System.nanoTime();
     private volatile long shownNs = blockNs;
@@ -90,6 +98,7 @@ public final class Sealer {
     private void continueAt(Checkpoint place, long timeNs) {
         position = place.position();
         logTimeNs = timeNs;
+        blockTimeNs = timeNs;
         frames.continueAt(place.nextSeq(), place.runningHash());
     }
 
@@ -260,15 +269,26 @@ public final class Sealer {
             isConfirmed = true;
             if (hasBlockEnded) {
                 hasBlockEnded = false;
-                blockNs = System.nanoTime();
-                signIfDue(blockNs, true);
+                onBlockEnd();
             }
         }
         return frames.nextSeq() > before;
     }
 
+    private void onBlockEnd() {
+        boolean isNewMinute = logTimeNs / IDLE_INTERVAL_NS != blockTimeNs / IDLE_INTERVAL_NS;
+        if (isNewMinute || isBlockActive) {
+            writer.noteSize();
+            isCheckpointDue = true;
+        }
+        isBlockActive = false;
+        blockTimeNs = logTimeNs;
+        blockNs = System.nanoTime();
+        signIfDue(blockNs, true);
+    }
+
     private void signIfDue(long nowNs, boolean isGoodPlace) {
-        if (isGoodPlace && nowNs - signedNs >= (hasActivity ? LEAST_INTERVAL_NS : IDLE_INTERVAL_NS)) {
+        if (isGoodPlace && nowNs - signedNs >= (isCheckpointDue ? LEAST_INTERVAL_NS : IDLE_INTERVAL_NS + NO_BLOCK_NS)) {
             sign();
         }
     }
@@ -285,7 +305,7 @@ public final class Sealer {
                 announce(state, writer.signed());
             }
             fork = null;
-            hasActivity = false;
+            isCheckpointDue = false;
             signedNs = System.nanoTime();
         }
     }
@@ -329,7 +349,8 @@ public final class Sealer {
         public void onEvent(long seq, int topic, int templateId, DirectBuffer frame, int offset, int length) {
             writer.add(seq, topic, templateId, frame, offset, length);
             hasBlockEnded |= templateId == BlockEndedDecoder.TEMPLATE_ID;
-            hasActivity |= templateId != BlockEndedDecoder.TEMPLATE_ID;
+            isBlockActive |= templateId != BlockEndedDecoder.TEMPLATE_ID;
+            isCheckpointDue |= isBlockActive;
             if (templateId == GenesisAppliedDecoder.TEMPLATE_ID) {
                 Names names = new Names();
                 names.learn(templateId, frame, offset);

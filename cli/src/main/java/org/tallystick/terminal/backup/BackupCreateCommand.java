@@ -15,6 +15,7 @@ import org.tallystick.archive.backup.BackupSources;
 import org.tallystick.archive.backup.BackupWriter;
 import org.tallystick.archive.backup.Manifest;
 import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.archive.purge.PurgeConsent;
 import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.client.access.ClientKey;
@@ -155,7 +156,9 @@ final class BackupCreateCommand extends TallyCommand {
         check(follows || interval == null && !pages.isGiven(), "--interval and --metrics need --follow");
         AttachmentSources attached = attached();
         try (MarkCourier marks = courier();
-                MetricsPages open = pages.needs(to).open();
+                MetricsPages open = pages.needs(to)
+                        .page(PurgeConsent.PAGE, retention::consentText)
+                        .open();
                 BackupSources sources = sources(attached.seal());
                 RetentionOptions purges = retention;
                 BackupWriter writer = follows
@@ -324,7 +327,7 @@ final class BackupCreateCommand extends TallyCommand {
     private List<Path> nodeFolders(Path local) {
         return local == null
                 ? dirs
-                : LocalCluster.open(local).nodes().stream()
+                : LocalCluster.open(local).nodesHere().stream()
                         .map(LocalNode::folder)
                         .toList();
     }

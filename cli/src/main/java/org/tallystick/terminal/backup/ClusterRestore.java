@@ -37,6 +37,8 @@ import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.LocalClusterException;
 import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.LocalShards;
+import org.tallystick.node.storage.RestorePoint;
+import org.tallystick.node.storage.StorageException;
 import org.tallystick.terminal.desk.Wording;
 
 /**
@@ -57,6 +59,11 @@ public final class ClusterRestore {
     /** Those that the backup's cluster knew, for a takeover. An earlier attempt may have created others. */
     private final List<SigningKey> oldKeys = new ArrayList<>();
 
+    /** Null unless only this machine's node is restored. */
+    private LocalCluster.Spread spread;
+
+    private boolean restoresSeal = true;
+
     /** @param isInShards whether the directory above is known to be that of its shards */
     public ClusterRestore(RestorePlan plan, Path cluster, boolean isInShards) throws IOException {
         this.plan = plan;
@@ -76,6 +83,12 @@ public final class ClusterRestore {
                 && new String(saved.files.getOrDefault(ShardFile.NAME, new byte[0]), StandardCharsets.UTF_8)
                         .lines()
                         .anyMatch((name.replace('-', '.') + ".cluster=" + name)::equals);
+    }
+
+    /** Restores only this machine's node. No key is created then, because all machines must have the same. */
+    public void onHost(LocalCluster.Spread over, boolean hasSealer) {
+        spread = over;
+        restoresSeal = hasSealer;
     }
 
     Path root() {
@@ -99,7 +112,7 @@ public final class ClusterRestore {
     }
 
     private List<Path> nodeFolders() {
-        return IntStream.range(0, NodeConfig.MAX_MEMBERS)
+        return (spread == null ? IntStream.range(0, NodeConfig.MAX_MEMBERS) : IntStream.of(spread.ownNode()))
                 .mapToObj(id -> folder.resolve("node-" + id))
                 .toList();
     }
@@ -125,14 +138,20 @@ public final class ClusterRestore {
             }
         }
         findKeys(keptKeys);
-        plan.takeover.check(nodeFolders(), List.of(), oldKeys);
+        if (spread != null && !keys.containsKey(KeptKeys.NODES_KEY)) {
+            throw new StorageException(
+                    "every host needs the same " + KeptKeys.NODES_KEY + ": name the venue's keys with"
+                            + " --keys. If they are lost, restore to one machine with --set hosts=off. Nothing was written");
+        }
+        plan.takeover.check(nodeFolders(), spread == null ? List.of() : spread.members(), oldKeys);
         if (settings.isEmpty()) {
             chooseSettings(wanted);
         } else {
             checkExisting(wanted);
         }
         plan.notes.add("access: " + AccessConfig.describe(SavedSettings.requiresKeys(settings)));
-        if (!plan.backup.attachments().seals().isEmpty()
+        if (spread == null
+                && !plan.backup.attachments().seals().isEmpty()
                 && !keys.containsKey(KeptKeys.SIGNING_KEY)
                 && Files.notExists(folder.resolve(KeptKeys.SIGNING_KEY))) {
             plan.notes.add(
@@ -197,7 +216,7 @@ public final class ClusterRestore {
                 .anyMatch(key -> saved.bootstrapKeys.contains(key.publicKey().hex()))) {
             oldKeys.addAll(inPlace);
         }
-        if (!keys.containsKey(LocalCluster.DEVELOPMENT_KEY)) {
+        if (spread == null && !keys.containsKey(LocalCluster.DEVELOPMENT_KEY)) {
             plan.notes.add("keys: " + root.resolve(LocalCluster.DEVELOPMENT_KEY)
                     + " is new, and administers the exchange. Registered keys and API tokens still work");
         }
@@ -323,7 +342,8 @@ public final class ClusterRestore {
             Files.createDirectory(
                     root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         }
-        for (Path node : nodeFolders().subList(0, Integer.parseInt(settings.get(SavedSettings.NODES)))) {
+        int count = spread == null ? Integer.parseInt(settings.get(SavedSettings.NODES)) : 1;
+        for (Path node : nodeFolders().subList(0, count)) {
             Restore.reserve(node);
         }
     }
@@ -334,7 +354,7 @@ public final class ClusterRestore {
             addSaved(root, ShardFile.NAME);
         }
         Attachments attachments = plan.backup.attachments();
-        if (attachments.restoreSeal(folder.resolve(SealFolder.NAME))) {
+        if (restoresSeal && attachments.restoreSeal(folder.resolve(SealFolder.NAME))) {
             plan.notes.add(
                     "seal: restored to " + folder.resolve(SealFolder.NAME) + ". It continues under a new origin");
         }
@@ -344,14 +364,28 @@ public final class ClusterRestore {
         addSaved(folder, SettingFiles.FEED);
         SettingsNote.writeClusterId(folder, plan.span.clusterId());
         attachments.restoreTokens(root.resolve(SettingFiles.GATEWAY));
+        if (spread != null) {
+            LocalCluster.spread(folder, spread);
+        }
         LocalCluster cluster =
                 LocalCluster.prepare(LocalClusterConfig.builder(folder).build());
-        plan.takeover.restore(cluster.nodes().stream().map(LocalNode::config).toList(), isShard());
+        plan.takeover.restore(
+                cluster.nodesHere().stream().map(LocalNode::config).toList(), isShard());
+        if (spread != null) {
+            RestorePoint.advance(nodeFolders().get(0), RestorePoint.Stage.AWAITS_ALL);
+        }
     }
 
     /** A bootstrap key that is not at hand now may still be in use elsewhere, so it stays valid. */
     private void writeKeys() throws IOException {
         takeKeysInPlace();
+        if (spread != null) {
+            keys.remove(KeptKeys.SIGNING_KEY);
+            Attachments.addMissing(folder, keys);
+            keys.remove(KeptKeys.NODES_KEY);
+            Attachments.addMissing(root, keys);
+            return;
+        }
         for (String name : List.of(LocalCluster.DEVELOPMENT_KEY, KeptKeys.NODES_KEY)) {
             keys.computeIfAbsent(name, any -> SigningKey.generate().pem().getBytes(StandardCharsets.US_ASCII));
         }

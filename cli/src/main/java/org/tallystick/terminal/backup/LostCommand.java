@@ -6,20 +6,30 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.internal.JoinedSource;
 import org.tallystick.archive.restore.LostRange;
+import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.EventReader;
+import org.tallystick.archive.source.NodeArchive;
 import org.tallystick.archive.source.NodeFolder;
+import org.tallystick.archive.source.NodeLostException;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.access.ClientKey;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.access.TakeoverMark;
+import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.metrics.PageServer;
 import org.tallystick.node.status.TakeoverWatch;
 import org.tallystick.node.storage.StorageException;
 import org.tallystick.terminal.console.ConnectionOptions;
@@ -58,8 +68,9 @@ public final class LostCommand extends TallyCommand {
     @Option(
             names = "--backup",
             paramLabel = "DIR",
-            description = "A backup with the takeover's mark, or with purged events; default: that of the venue.")
-    private Path backup;
+            description =
+                    "A backup with the takeover's mark, or with purged events; can be repeated. Default: that of the venue.")
+    private List<Path> backups = List.of();
 
     @Option(
             names = "--after-event",
@@ -79,7 +90,7 @@ public final class LostCommand extends TallyCommand {
     public Integer call() {
         check(afterEvent == null || afterEvent >= 0, "--after-event " + afterEvent + ": expected 0 or more");
         check(!isScript || !isJson, "Give --commands or --json, not both");
-        check(backup == null || Files.isDirectory(backup), "--backup " + backup + " is not a directory");
+        backups.forEach(backup -> check(Files.isDirectory(backup), "--backup " + backup + " is not a directory"));
         Map<Integer, Path> clusters = clusters();
         check(
                 afterEvent == null || clusters.size() == 1,
@@ -146,12 +157,12 @@ public final class LostCommand extends TallyCommand {
     /** Returns whether the list is complete. */
     private boolean list(int number, Path home, PrintWriter out) {
         List<Path> nodes = isRecord(home) ? List.of(home) : children(home, "node-");
-        try (NodeSource longest = Backup.orNode(longest(home, nodes))) {
-            Path copy = backupOf(number, nodes.get(0));
+        try (NodeSource longest = longest(home, nodes).get()) {
+            List<Path> copies = backupsOf(number, nodes.isEmpty() ? home.resolve("node") : nodes.get(0));
             Map<Path, TakeoverMark> marks = new TreeMap<>();
-            Stream.concat(nodes.stream(), Stream.ofNullable(copy))
+            Stream.concat(nodes.stream(), copies.stream())
                     .forEach(each -> marks.putAll(TakeoverMark.readAll(each, this::warn)));
-            NodeSource node = withPurgedEvents(longest, copy);
+            NodeSource node = withPurgedEvents(longest, copies);
             LostReport report = new LostReport(node, LostRange.of(node, marks, afterEvent, this::warn), number, out);
             if (hasPrinted) {
                 out.println(isJson ? "," : "");
@@ -170,48 +181,68 @@ public final class LostCommand extends TallyCommand {
         }
     }
 
-    private Path longest(Path home, List<Path> nodes) {
-        NavigableMap<Long, Path> byEvents = new TreeMap<>();
-        for (Path folder : nodes) {
-            try (NodeSource node = Backup.orNode(folder);
+    /** The directories here, and the running nodes of a venue's other hosts. */
+    private static Map<String, Supplier<NodeSource>> records(Path home, List<Path> nodes) {
+        Map<String, Supplier<NodeSource>> records = new LinkedHashMap<>();
+        nodes.forEach(folder -> records.put(folder.toString(), () -> Backup.orNode(folder)));
+        if (Files.exists(home.resolve(PageServer.HOST_NOTE))) {
+            LocalCluster cluster = LocalCluster.open(home);
+            ClientKey key = cluster.key().map(ClientKey::of).orElse(null);
+            cluster.nodes().stream()
+                    .filter(node -> !cluster.nodesHere().contains(node))
+                    .forEach(node -> records.put(
+                            "node " + node.id() + " on " + node.member().host(),
+                            () -> NodeArchive.connect(ArchiveAddress.of(node.member(), key))));
+        }
+        return records;
+    }
+
+    private Supplier<NodeSource> longest(Path home, List<Path> nodes) {
+        NavigableMap<Long, Supplier<NodeSource>> byEvents = new TreeMap<>();
+        records(home, nodes).forEach((name, record) -> {
+            try (NodeSource node = record.get();
                     EventReader reader = new EventReader(node)) {
                 reader.seekEnd();
-                byEvents.putIfAbsent(reader.nextSeq(), folder);
-            } catch (StorageException | UncheckedIOException e) {
-                warn("skipping " + folder + ": " + Failures.messageOf(e));
+                byEvents.putIfAbsent(reader.nextSeq(), record);
+            } catch (StorageException | UncheckedIOException | NodeLostException | AccessRefusedException e) {
+                warn("skipping " + name + ": " + Failures.messageOf(e));
             }
-        }
+        });
         if (byEvents.isEmpty()) {
             throw new StorageException(home + " has no node whose record can be read");
         }
         return byEvents.lastEntry().getValue();
     }
 
-    /** Null if none is known. */
-    private Path backupOf(int number, Path node) {
-        if (backup != null) {
+    /** The backups that are named, or else the venue's own. */
+    private List<Path> backupsOf(int number, Path node) {
+        List<Path> all = new ArrayList<>();
+        for (Path backup : backups) {
             Path own = backup.resolve(SHARD + number);
-            return Files.isDirectory(own) ? own : backup;
+            all.add(Files.isDirectory(own) ? own : backup);
         }
         Path note = node.resolveSibling(TakeoverWatch.BACKUP_NOTE);
         try {
-            return Files.exists(note) ? note.resolveSibling(Files.readString(note)) : null;
+            if (all.isEmpty() && Files.exists(note)) {
+                all.add(note.resolveSibling(Files.readString(note)));
+            }
         } catch (IOException | InvalidPathException e) {
             warn("cannot read " + note + ": " + e);
-            return null;
         }
+        return all;
     }
 
-    private NodeSource withPurgedEvents(NodeSource node, Path copy) {
-        if (copy == null || node.events().startPosition() == 0) {
-            return node;
+    private static NodeSource withPurgedEvents(NodeSource node, List<Path> copies) {
+        for (Path copy : node.events().startPosition() == 0 ? List.<Path>of() : copies) {
+            try {
+                NodeSource older = Backup.orNode(copy);
+                if (JoinedSource.compare(older, node) == null) {
+                    return new JoinedSource(older, node);
+                }
+            } catch (StorageException ignored) {
+                // The new site may continue that backup. If purged events are needed, the report has a gap.
+            }
         }
-        try {
-            NodeSource older = Backup.orNode(copy);
-            return JoinedSource.compare(older, node) == null ? new JoinedSource(older, node) : node;
-        } catch (StorageException e) {
-            // The new site may continue that backup. If purged events are needed, the report has a gap.
-            return node;
-        }
+        return node;
     }
 }

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.purge.KeptPart;
+import org.tallystick.archive.purge.PurgeConsent;
 import org.tallystick.archive.purge.PurgeJob;
 import org.tallystick.archive.purge.PurgePlan;
 import org.tallystick.client.access.ClientKey;
@@ -16,6 +17,7 @@ import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.Failures;
 import org.tallystick.terminal.console.Figures;
 import org.tallystick.terminal.console.Progress;
+import org.tallystick.terminal.console.ServerOptions;
 import org.tallystick.terminal.console.SharedOptions;
 import picocli.CommandLine.Option;
 
@@ -46,6 +48,17 @@ final class RetentionOptions extends SharedOptions implements AutoCloseable {
                     "The seal to back up; default: a local cluster's. With --retention, events that it has not signed stay.")
     Path seal;
 
+    @Option(
+            names = "--other-backup",
+            paramLabel = "HOST:PORT",
+            split = ",",
+            description =
+                    "With --retention: the --metrics address of another backup of this cluster. Nothing is purged that one of them lacks.")
+    private List<String> otherBackups = List.of();
+
+    /** Null until this backup allows the others a purge. */
+    private volatile PurgeConsent consent;
+
     /** Opened for the first purge: when the backup starts, the members' hosts may not be known yet. */
     private RemoteExchange.Builder purgeWay;
 
@@ -59,6 +72,8 @@ final class RetentionOptions extends SharedOptions implements AutoCloseable {
     /** Prepares to purge a local cluster, or the one with these members. Both are null where single nodes were named. */
     void open(ShardFile.Entry named, Path keyFile) {
         check(retention != null || feeds == null, "--feed needs --retention");
+        check(retention != null || otherBackups.isEmpty(), "--other-backup needs --retention");
+        otherBackups.forEach(address -> checked("--other-backup ", () -> ServerOptions.address(address)));
         if (retention == null) {
             return;
         }
@@ -80,7 +95,8 @@ final class RetentionOptions extends SharedOptions implements AutoCloseable {
         if (exchange == null) {
             exchange = purgeWay.open();
         }
-        PurgePlan plan = new PurgeJob(exchange, PurgeJob.sealOf(seal, cluster), retention).run(backup, false, progress);
+        PurgePlan plan = new PurgeJob(exchange, PurgeJob.sealOf(seal, cluster), retention)
+                .run(backup, otherBackups, given -> consent = given, false, progress);
         progress.clear();
         if (plan.bytes() > 0) {
             say.accept("purged " + Figures.bytes(plan.bytes()) + "; the log stays for "
@@ -95,6 +111,10 @@ final class RetentionOptions extends SharedOptions implements AutoCloseable {
 
     /** Purges if a whole file could have become free. A failure is reported once, and the backup continues. */
     void purgeIfDue(Backup backup, Progress progress, Consumer<String> say) {
+        if (retention == null) {
+            consent = PurgeConsent.of(backup);
+            return;
+        }
         long bytes = backup.log().stopPosition() + backup.events().stopPosition();
         if (isStopping
                 || triedBytes >= 0
@@ -109,6 +129,12 @@ final class RetentionOptions extends SharedOptions implements AutoCloseable {
         } catch (RuntimeException e) {
             tell(isStopping ? "" : Failures.messageOf(e), progress);
         }
+    }
+
+    /** The content of {@link PurgeConsent#PAGE}. For any thread. */
+    String consentText() {
+        PurgeConsent given = consent;
+        return given == null ? "" : given.text();
     }
 
     /** The process is exiting, so a purge that fails now is not reported. For any thread. */

@@ -20,6 +20,7 @@ import org.tallystick.node.NodeSettings;
 import org.tallystick.node.SettingsNote;
 import org.tallystick.node.StoredThreading;
 import org.tallystick.node.access.AccessConfig;
+import org.tallystick.node.local.LocalCluster;
 
 /** How the cluster of a backup was run, in the keys of {@code cluster.properties}, and what would be weaker than that. */
 public final class SavedSettings {
@@ -35,7 +36,7 @@ public final class SavedSettings {
     public final SortedMap<String, byte[]> files;
 
     final SortedMap<String, String> cluster;
-    final Set<String> bootstrapKeys = new TreeSet<>();
+    public final Set<String> bootstrapKeys = new TreeSet<>();
 
     /** As in the nodes' settings; empty if they are not known. */
     final String members;
@@ -57,6 +58,11 @@ public final class SavedSettings {
         // The restored cluster may have other members, at other sites.
         cluster.remove(SET + NodeSettings.Key.SITE.text);
         cluster.remove(SET + NodeSettings.Key.PREFERRED_SITE.text);
+        if (cluster.remove(LocalCluster.OWN_NODE) != null) {
+            // These belong to one host of a venue.
+            cluster.keySet()
+                    .removeIf(key -> key.matches("program|(host|launcher|jvmFlags)\\.\\d|set\\.(metrics|openNetwork)"));
+        }
         Map<String, String> node = parse(Attachments.NODE_FILE);
         Map<String, String> place = parse(SettingFiles.PLACE);
         directory = place.isEmpty() ? null : Path.of(place.get(SettingFiles.DIRECTORY));

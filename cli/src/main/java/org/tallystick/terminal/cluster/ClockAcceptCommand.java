@@ -91,7 +91,7 @@ public final class ClockAcceptCommand extends TallyCommand {
             return List.of(named);
         }
         return shard.clusters(named).stream()
-                .flatMap(each -> LocalCluster.open(each.cluster()).nodes().stream())
+                .flatMap(each -> LocalCluster.open(each.cluster()).nodesHere().stream())
                 .map(LocalNode::folder)
                 .toList();
     }

@@ -21,7 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.archive.source.MemberArchives;
+import org.tallystick.client.access.ClientKey;
 import org.tallystick.embedded.ShardFile;
+import org.tallystick.node.Member;
 import org.tallystick.node.local.ClusterResize;
 import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.LocalCluster;
@@ -33,6 +35,7 @@ import org.tallystick.node.storage.RecordsComparison;
 import org.tallystick.terminal.console.CatchUpStatus;
 import org.tallystick.terminal.console.ClockStatus;
 import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.console.NamedMembers;
 import org.tallystick.terminal.console.PlainWriter;
 import org.tallystick.terminal.console.SiteStatus;
 import picocli.CommandLine.Command;
@@ -272,6 +275,9 @@ final class ClusterViewCommands {
                 "  tally cluster verify --members a:9000,b:9000,c:9000 --key view.key"
             })
     static final class Verify extends ClusterCommands.ClusterJob {
+        private List<Member> all;
+        private ClientKey key;
+
         @Mixin
         private MembersOptions members;
 
@@ -282,15 +288,19 @@ final class ClusterViewCommands {
 
         @Override
         int run() {
-            if (dir() != null) {
+            if (dir() != null && !open().isSpread()) {
                 List<Path> folders =
                         open().nodes().stream().map(LocalNode::folder).toList();
                 return tell(LogsComparison.doubtsIn(folders), RecordsComparison.compare(folders), List.of());
             }
-            members.open(cluster()).check();
-            try (MemberArchives archives = MemberArchives.of(cluster().members(), members.key())) {
+            all = dir() == null ? cluster().members() : open().members();
+            key = members.key() == null && dir() != null
+                    ? open().key().map(ClientKey::of).orElse(null)
+                    : members.key();
+            new NamedMembers(all, cluster().number(), key).check();
+            try (MemberArchives archives = MemberArchives.of(all, key)) {
                 if (archives.answering().isEmpty()) {
-                    throw new IllegalStateException("no archive of " + cluster().members()
+                    throw new IllegalStateException("no archive of " + all
                             + " answers: is the cluster running, and can it reach this machine?");
                 }
                 List<String> damages = knownDamages();
@@ -306,10 +316,11 @@ final class ClusterViewCommands {
         }
 
         private List<String> knownDamages() {
-            return members.open(cluster()).status().nodes().stream()
-                    .filter(NodeStatus::isDamaged)
-                    .map(node -> "node-" + node.id() + ": " + node.warning())
-                    .collect(Collectors.toCollection(ArrayList::new));
+            return new NamedMembers(all, cluster().number(), key)
+                    .status().nodes().stream()
+                            .filter(NodeStatus::isDamaged)
+                            .map(node -> "node-" + node.id() + ": " + node.warning())
+                            .collect(Collectors.toCollection(ArrayList::new));
         }
 
         private int tellDoubts(List<String> doubts) {

@@ -8,6 +8,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.status.StatusReader;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.NamedMembers;
@@ -54,7 +55,8 @@ final class OpenCommand extends OperatorCall {
             NamedMembers named = members.open(cluster);
             named.look();
             learnOperator(named.cluster());
-        } else if (!LocalCluster.open(cluster.cluster()).isAnyRunning()) {
+        } else if (LocalCluster.open(cluster.cluster()).glance().nodes().stream()
+                .noneMatch(node -> node.isRunning() || node.state() == NodeStatus.State.UP)) {
             throw new IllegalStateException("not opened: no node of " + cluster.cluster() + " is running");
         }
         ask(cluster);

@@ -1,6 +1,7 @@
 package org.tallystick.terminal.cluster;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.archive.purge.KeptPart;
@@ -11,7 +12,9 @@ import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Figures;
 import org.tallystick.terminal.console.Progress;
+import org.tallystick.terminal.console.ServerOptions;
 import org.tallystick.terminal.console.TallyCommand;
+import org.tallystick.terminal.venue.VenueBackup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,6 +54,14 @@ final class PurgeCommand extends TallyCommand {
             description = "Folder of a seal: events that it has not signed stay; default: that of a local cluster.")
     private Path seal;
 
+    @Option(
+            names = "--other-backup",
+            paramLabel = "HOST:PORT",
+            split = ",",
+            description =
+                    "The --metrics address of another running backup, which must hold what is purged too; default: those of a venue's other hosts.")
+    private List<String> otherBackups;
+
     @Option(names = "--dry-run", description = "Check everything, and show what would be removed. Remove nothing.")
     private boolean isDryRun;
 
@@ -63,11 +74,19 @@ final class PurgeCommand extends TallyCommand {
                 Backup held = Backup.open(backup, false, progress);
                 RemoteExchange exchange = connection.open()) {
             PurgePlan plan = new PurgeJob(exchange, PurgeJob.sealOf(seal, connection.folder()), keep)
-                    .run(held, isDryRun, progress);
+                    .run(held, others(), consent -> {}, isDryRun, progress);
             progress.clear();
             sayPlan(plan);
         }
         return ExitCodes.DONE;
+    }
+
+    private List<String> others() {
+        if (otherBackups == null) {
+            return connection.folder() == null ? List.of() : VenueBackup.elsewhere(connection.folder());
+        }
+        otherBackups.forEach(address -> checked("--other-backup ", () -> ServerOptions.address(address)));
+        return otherBackups;
     }
 
     private void sayPlan(PurgePlan plan) {

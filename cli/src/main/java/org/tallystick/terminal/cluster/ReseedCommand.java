@@ -106,6 +106,14 @@ final class ReseedCommand extends ClusterCommands.ClusterJob {
         if (cluster.status().nodes().get(id).isRunning()) {
             throw new IllegalStateException("node " + id + " is running: stop it first");
         }
+        if (cluster.isSpread()) {
+            LocalNode own = cluster.nodes().get(id);
+            check(
+                    cluster.nodesHere().contains(own),
+                    "--node " + id + ": run this on its host, " + own.member().host());
+            options.reseedOverNetwork(own.config(), this::warn, text -> say(List.of(id), text));
+            return;
+        }
         boolean hasSource =
                 cluster.nodes().stream().anyMatch(other -> other.id() != id && Reseed.mayBeSource(other.folder()));
         if (!hasSource) {

@@ -3,9 +3,13 @@ package org.tallystick.terminal.console;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -28,6 +32,9 @@ import picocli.CommandLine.Option;
 public final class MetricsPages extends SharedOptions implements AutoCloseable {
     /** The page with a line for each problem that does not keep the process from serving yet. */
     public static final String WARNINGS = "/warnings";
+
+    /** The page of a sealer with its newest checkpoint. */
+    public static final String CHECKPOINT = "/checkpoint";
 
     public static final String NO_LEADER = "the exchange has no leader";
 
@@ -53,6 +60,8 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
 
     private final SlowCheck<DiskSpace> disk = new SlowCheck<>(
             new DiskSpace(0, 0, true), () -> DiskSpace.of(Objects.requireNonNullElse(folder, Path.of(""))));
+    private final Map<String, Supplier<String>> ownPages = new TreeMap<>();
+    private final List<Supplier<String>> ownWarnings = new CopyOnWriteArrayList<>();
     private PageServer server;
     private String url;
 
@@ -71,8 +80,9 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
                     .metrics(() -> metrics.get() + probes.metrics() + diskMetrics())
                     .probe(Probes.LIVE, () -> probes.ask(Probes.LIVE).join())
                     .probe(Probes.READY, () -> probes.ask(Probes.READY).join())
-                    .text(WARNINGS, this::warnings)
-                    .start();
+                    .text(WARNINGS, this::warnings);
+            ownPages.forEach(server::text);
+            server.start();
         } catch (IOException e) {
             throw new IllegalStateException("--metrics cannot bind " + address + ": " + e.getMessage(), e);
         }
@@ -93,6 +103,17 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
                     + " private network, add --open-network");
         }
         return socket;
+    }
+
+    /** Adds a page of the command's own, before the pages are opened. */
+    public MetricsPages page(String path, Supplier<String> text) {
+        ownPages.put(path, text);
+        return this;
+    }
+
+    /** Adds a line to the {@link #WARNINGS} while the supplier returns one. */
+    public void warning(Supplier<String> line) {
+        ownWarnings.add(line);
     }
 
     /** Names the directory of a process that can serve without writing to it; null for none. */
@@ -132,9 +153,11 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
 
     private String warnings() {
         String unwritable = diskObstacle();
-        return Stream.of(
-                        unwritable == null ? disk.get().shortage() : unwritable,
-                        certificate == null ? null : certificate.warning())
+        return Stream.concat(
+                        Stream.of(
+                                unwritable == null ? disk.get().shortage() : unwritable,
+                                certificate == null ? null : certificate.warning()),
+                        ownWarnings.stream().map(Supplier::get))
                 .filter(Objects::nonNull)
                 .map(line -> line + "\n")
                 .collect(Collectors.joining());

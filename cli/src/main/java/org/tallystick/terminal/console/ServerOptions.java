@@ -1,5 +1,6 @@
 package org.tallystick.terminal.console;
 
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
@@ -18,10 +19,18 @@ public class ServerOptions extends SharedOptions {
 
     /** The checked value of {@code --listen}, or null. */
     public final String listen() {
-        check(
-                listen == null || listen.matches("([^\\s:/\\[\\]]+|\\[\\S+]):\\d{1,5}") && portOf(listen) <= MAX_PORT,
-                "--listen " + listen + ": expected HOST:PORT, with a port up to " + MAX_PORT);
+        if (listen != null) {
+            checked("--listen ", () -> address(listen));
+        }
         return listen;
+    }
+
+    /** Reads {@code HOST:PORT} without resolving it, and throws an {@link IllegalArgumentException} for any other text. */
+    public static InetSocketAddress address(String text) {
+        if (!text.matches("([^\\s:/\\[\\]]+|\\[\\S+]):\\d{1,5}") || portOf(text) > MAX_PORT) {
+            throw new IllegalArgumentException(text + ": expected HOST:PORT, with a port up to " + MAX_PORT);
+        }
+        return InetSocketAddress.createUnresolved(text.substring(0, text.lastIndexOf(':')), portOf(text));
     }
 
     protected static int portOf(String address) {

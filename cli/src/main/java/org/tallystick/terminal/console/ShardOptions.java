@@ -71,7 +71,7 @@ public final class ShardOptions extends SharedOptions {
     public static List<Path> folders(ShardFile.Entry shard) {
         return shard.cluster() == null
                 ? List.of()
-                : LocalCluster.open(shard.cluster()).nodes().stream()
+                : LocalCluster.open(shard.cluster()).nodesHere().stream()
                         .map(LocalNode::folder)
                         .toList();
     }

@@ -17,6 +17,7 @@ final class ExportMetrics {
 
     private final Map<List<String>, StreamLag> streams = new ConcurrentHashMap<>();
     private volatile String shardFailure;
+    private volatile boolean isStandby;
     private volatile long readyUntilNs = System.nanoTime();
 
     /** Adds a stream with these labels, and returns the listener for its writes. */
@@ -34,7 +35,17 @@ final class ExportMetrics {
         shardFailure = why;
     }
 
+    /** Notes whether another export feeds the store, while this one follows nothing. */
+    void onStandby(boolean isFed) {
+        streams.clear();
+        shardFailure = null;
+        isStandby = isFed;
+    }
+
     String obstacle() {
+        if (isStandby) {
+            return null;
+        }
         if (shardFailure != null) {
             return shardFailure;
         }
@@ -42,7 +53,8 @@ final class ExportMetrics {
     }
 
     String text() {
-        Metrics metrics = new Metrics("export");
+        Metrics metrics =
+                new Metrics("export").add("standby", "1 while another export feeds the store.", isStandby ? 1 : 0);
         streams.forEach((labels, lag) -> lag.addTo(metrics, labels.toArray(String[]::new)));
         return metrics.text();
     }

@@ -22,6 +22,7 @@ import org.tallystick.archive.store.FileFormat;
 import org.tallystick.archive.store.OldStores;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.store.ShardedStore;
+import org.tallystick.archive.store.StoreLock;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
@@ -136,6 +137,12 @@ public final class LogExportCommand extends TallyCommand {
                     + " NAME_before_GENERATION and fill a new one, in place of exit code 1.")
     private boolean rebuilds;
 
+    @Option(
+            names = "--standby",
+            description = "With --follow: wait while another export feeds the PostgreSQL store, or its server cannot be"
+                    + " reached, in place of exit code 1.")
+    private boolean standsBy;
+
     @Mixin
     private MetricsPages pages;
 
@@ -158,6 +165,7 @@ public final class LogExportCommand extends TallyCommand {
         check(depth >= 1, "--depth must be 1 or more but was " + depth);
         check(candles.toNanos() % TimeUnit.SECONDS.toNanos(1) == 0, "--candles must be whole seconds");
         check(isFollowing || !rebuilds, "--rebuild-after-restore needs --follow");
+        check(isFollowing || !standsBy, "--standby needs --follow");
         check(isFollowing || !pages.isGiven(), "--metrics needs --follow");
         try (MetricsPages open = pages.needs(storeFolder()).open();
                 Progress progress = Progress.on(err(), "opening", "events", 0)) {
@@ -189,7 +197,9 @@ public final class LogExportCommand extends TallyCommand {
         ShardJobs shards = new ShardJobs(sources, backup, this::warn);
         shards.verifyBackup(isFollowing);
         if (isFollowing) {
-            return followAll(shards, progress);
+            return standsBy
+                    ? new ExportStandby(to, metrics, () -> isStopped, this::warn).run(() -> followAll(shards, progress))
+                    : followAll(shards, progress);
         }
         if (shards.numbers().isEmpty()) {
             return isStore
@@ -225,10 +235,11 @@ public final class LogExportCommand extends TallyCommand {
             if (restore == null) {
                 return exitCode;
             }
-            warn(restore + ". The store has events that were lost, and is kept as "
-                    + OldStores.setAside(to, hasShards, "_before_" + restore.generation())
-                    + ". A new one takes its place");
+            LastRestore found = restore;
             restore = null;
+            warn(found + ". The store has events that were lost, and is kept as "
+                    + OldStores.setAside(to, hasShards, "_before_" + found.generation())
+                    + ". A new one takes its place");
         }
     }
 
@@ -245,7 +256,7 @@ public final class LogExportCommand extends TallyCommand {
             return report.applyAsInt(
                     export.live(archives, backup.folder(sources.cluster(), shard), end(), this::isOver, listener));
         } catch (ExportException e) {
-            if (WriteFailures.reasonOf(e, storeFolder()) != null) {
+            if (WriteFailures.reasonOf(e, storeFolder()) != null || standsBy && StoreLock.isOutOfReach(e)) {
                 writeFailure = e;
                 return ExitCodes.FAILED;
             }

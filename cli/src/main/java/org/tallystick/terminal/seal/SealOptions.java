@@ -165,10 +165,11 @@ final class SealOptions extends SharedOptions {
         LocalCluster local = local();
         List<Supplier<NodeSource>> records = new ArrayList<>();
         dirs.forEach(dir -> records.add(() -> open(dir)));
-        if (local == null) {
+        if (local != null) {
+            local.nodesHere().forEach(node -> records.add(() -> open(node.folder())));
+        }
+        if (local == null || local.isSpread()) {
             archives().forEach(archive -> records.add(() -> NodeArchive.connect(archive)));
-        } else {
-            local.nodes().forEach(node -> records.add(() -> open(node.folder())));
         }
         backup().forEach(dir -> records.add(() -> open(dir)));
         return records;

@@ -1,6 +1,7 @@
 package org.tallystick.terminal.seal;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.proof.SealState;
+import org.tallystick.archive.seal.SealServer;
 import org.tallystick.archive.seal.SealSource;
 import org.tallystick.archive.seal.SealTerms;
 import org.tallystick.archive.seal.SealWriter;
@@ -21,12 +23,15 @@ import org.tallystick.client.EventStreamConfig;
 import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.common.StreamLag;
 import org.tallystick.node.ClientDriver;
+import org.tallystick.node.Member;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalNode;
+import org.tallystick.node.status.RemoteCluster;
 import org.tallystick.terminal.console.ClusterWait;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.MetricsPages;
 import org.tallystick.terminal.console.Progress;
+import org.tallystick.terminal.console.ServerOptions;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -85,6 +90,13 @@ final class SealRunCommand extends TallyCommand {
             description = "How long to wait for a majority; default: ${DEFAULT-VALUE}.")
     private int timeout = 15;
 
+    @Option(
+            names = "--listen",
+            paramLabel = "HOST:PORT",
+            description = "With --follow: serve the seal to the --sealer of gateways, which prove a key with the role"
+                    + " view. It is not encrypted, so use a private network.")
+    private String listen;
+
     @Mixin
     private MetricsPages pages;
 
@@ -98,7 +110,11 @@ final class SealRunCommand extends TallyCommand {
         SealTerms terms =
                 checked("", () -> new SealTerms(folder, signingKey, name, generation == null ? 0 : generation));
         checkFolders();
-        try (MetricsPages open = pages.needs(folder).open()) {
+        SealServer server = listen == null ? null : serve(folder);
+        try (server;
+                MetricsPages open = pages.needs(folder)
+                        .page(MetricsPages.CHECKPOINT, () -> checkpointIn(folder))
+                        .open()) {
             if (open.isGiven()) {
                 say("Metrics at %s", open.url());
             }
@@ -108,12 +124,36 @@ final class SealRunCommand extends TallyCommand {
         }
     }
 
+    private SealServer serve(Path folder) {
+        List<Member> members = options.archives().stream()
+                .map(archive -> Member.ofArchive(archive.host(), archive.port()))
+                .toList();
+        check(isFollowing && !members.isEmpty(), "--listen needs --follow, and running nodes that check the keys");
+        InetSocketAddress named = checked("--listen ", () -> ServerOptions.address(listen));
+        try {
+            return new SealServer(
+                    folder,
+                    new InetSocketAddress(named.getHostString(), named.getPort()),
+                    client -> RemoteCluster.refusalOf(members, client));
+        } catch (IOException e) {
+            throw new IllegalStateException("--listen cannot bind " + listen + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static String checkpointIn(Path folder) {
+        try {
+            return Files.readString(folder.resolve(SealFolder.CHECKPOINT));
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
     private int sealFromSources(SealTerms terms) throws Exception {
         List<SealSource> named = folders(options.dirs());
         List<SealSource> backup = folders(options.backup());
         List<SealSource> purged = named.isEmpty() ? backup : named;
         LocalCluster local = options.local();
-        if (local != null && !isFollowing && !local.isAnyRunning()) {
+        if (local != null && !isFollowing && !local.isSpread() && !local.isAnyRunning()) {
             return seal(
                     terms, folders(local.nodes().stream().map(LocalNode::folder).toList()), purged);
         }

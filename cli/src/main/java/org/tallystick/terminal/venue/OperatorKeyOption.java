@@ -22,6 +22,14 @@ final class OperatorKeyOption extends SharedOptions {
         return new OperatorDesk(commands, folder, file(folder));
     }
 
+    /** Throws on a host that does not hold the key. */
+    void require(Venue venue) {
+        check(
+                !venue.isSpread() || Files.exists(file(venue.folder)),
+                "This machine does not hold the operator's key " + LocalCluster.DEVELOPMENT_KEY
+                        + ". Run the command on one that does, or give --key");
+    }
+
     Path file(Path folder) {
         for (String variable : List.of("TALLY_SHARD", "TALLY_AS")) {
             check(

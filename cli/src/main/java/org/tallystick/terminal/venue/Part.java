@@ -12,6 +12,7 @@ import org.tallystick.node.local.DetachedJvm;
 /**
  * One process of a venue.
  *
+ * @param host      as the venue file names it; null in a venue on one machine
  * @param shard     {@link #ALL_SHARDS} if it serves all of them
  * @param index     among those of its kind in its shard
  * @param address   where clients reach it, unresolved; null if they do not
@@ -21,6 +22,7 @@ import org.tallystick.node.local.DetachedJvm;
  */
 record Part(
         String name,
+        String host,
         PartKind kind,
         int shard,
         int index,
@@ -60,6 +62,18 @@ record Part(
             }
         }
         return flags;
+    }
+
+    /** Where others reach the part, with its host in place of a wildcard; null if they do not. */
+    String reachedAt() {
+        return host != null && address != null && VenueFile.isWildcard(address.getHostString())
+                ? host + ":" + address.getPort()
+                : text(address);
+    }
+
+    /** The name, with the host if the venue has several. */
+    String title() {
+        return host == null ? name : name + " on " + host;
     }
 
     int metricsPort() {

@@ -1,25 +1,24 @@
 package org.tallystick.terminal.venue;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.tallystick.gateway.common.Probes;
+import org.tallystick.node.metrics.PageClient;
+import org.tallystick.node.metrics.PageServer;
 import org.tallystick.terminal.console.Failures;
 import org.tallystick.terminal.console.MetricsPages;
 
 /** Reads the probes and metrics that a part serves. */
 record PartProbe(String host, int port) {
-    private static final int TIMEOUT_MS = 5000;
-
     /** Why it is not ready, or null if it is. */
     String obstacle() {
         try {
@@ -53,21 +52,41 @@ record PartProbe(String host, int port) {
         }
     }
 
-    private String read(String path) throws IOException {
-        HttpURLConnection request = (HttpURLConnection)
-                URI.create("http://" + host + ":" + port + path).toURL().openConnection(Proxy.NO_PROXY);
-        request.setConnectTimeout(TIMEOUT_MS);
-        request.setReadTimeout(TIMEOUT_MS);
-        request.setInstanceFollowRedirects(false);
-        boolean isOk = request.getResponseCode() == HttpURLConnection.HTTP_OK;
-        try (InputStream in = isOk ? request.getInputStream() : request.getErrorStream()) {
-            String text = in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            if (!isOk) {
-                throw new IOException(text.lines().findFirst().orElse("it is not ready"));
-            }
-            return text;
-        } finally {
-            request.disconnect();
+    /** The first line of a sealer's checkpoint; empty if it has none, or does not answer. */
+    Optional<String> origin() {
+        try {
+            return read(MetricsPages.CHECKPOINT).lines().findFirst();
+        } catch (IOException e) {
+            return Optional.empty();
         }
+    }
+
+    HostNote hostNote() throws IOException {
+        try {
+            return HostNote.parse(read(PageServer.HOST_PAGE));
+        } catch (IllegalArgumentException e) {
+            throw new IOException("its note cannot be read", e);
+        }
+    }
+
+    /** {@link PartStatus#DOWN} if the host answers and nothing listens, {@link PartStatus#UNKNOWN} if the host is silent, else null. */
+    String absence() {
+        try {
+            read(Probes.LIVE);
+            return null;
+        } catch (IOException e) {
+            return isUnreachable(e) ? PartStatus.UNKNOWN : e instanceof ConnectException ? PartStatus.DOWN : null;
+        }
+    }
+
+    /** Whether a failure shows that the host itself did not answer. */
+    static boolean isUnreachable(IOException failure) {
+        return failure instanceof UnknownHostException
+                || failure instanceof NoRouteToHostException
+                || String.valueOf(failure.getMessage()).matches("(?i).*(connect timed out|unreachable|host is down).*");
+    }
+
+    private String read(String path) throws IOException {
+        return new PageClient(host + ":" + port).read(path);
     }
 }

@@ -43,7 +43,7 @@ record PartProcess(
                                 : part.ports().stream().map(String::valueOf).collect(Collectors.joining(",")));
     }
 
-    private static String digest(String text) {
+    static String digest(String text) {
         return Long.toHexString(
                 UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits());
     }

@@ -22,12 +22,22 @@ record PartStatus(
         String note) {
     static final String UP = "up";
     static final String RETIRED = "retired";
+    /** An export that waits while another host feeds the store. */
+    static final String STANDBY = "standby";
+
+    /** A part whose host does not answer. */
+    static final String UNKNOWN = "unknown";
+
     static final String DOWN = "down";
     static final String LAGGING = "lagging";
     static final String DAMAGED = "damaged";
     static final String NOT_READY = "not-ready";
 
     boolean isUp() {
-        return UP.equals(state);
+        return UP.equals(state) || STANDBY.equals(state);
+    }
+
+    boolean isRunning() {
+        return !DOWN.equals(state) && !UNKNOWN.equals(state);
     }
 }

@@ -89,7 +89,7 @@ final class ValueChecks {
             case "binary" -> checkAddresses(key, file.binary);
             case VenueFile.INSTRUMENTS -> checkInstruments();
             default ->
-                venue.parts.stream()
+                venue.checkedParts().stream()
                         .filter(part -> key.equals(part.kind() + ".options"))
                         .findFirst()
                         .ifPresent(part -> checkOptions(key, part));

@@ -2,32 +2,38 @@ package org.tallystick.terminal.venue;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetSocketAddress;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.proof.SealFolder;
+import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.SettingsNote;
 import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.status.RemoteCluster;
 import org.tallystick.terminal.backup.SettingFiles;
 import org.tallystick.terminal.console.VenueFolder;
 
-/** The processes that a venue file asks for, with their ports, files and command lines. */
+/** A venue as one machine sees it: its parts, clusters and directories. */
 final class Venue {
     static final String CLUSTER_FILE = SettingFiles.CLUSTER;
     static final String SECRETS = "secrets.env";
@@ -41,162 +47,127 @@ final class Venue {
     /** In a cluster's directory from a restore to a point before the end of its backup, until the next start. */
     static final String RESTORED_EARLIER = "venue.restored";
 
-    private static final String KEY_STORE = "--tls-keystore";
+    /** Offset from a node's first port. */
+    static final int NODE_METRICS = 5;
+
+    /** Offset from a shard's first port. */
+    static final int BACKUP_METRICS = 50;
+
+    static final String KEY_STORE = "--tls-keystore";
     private static final String ALLOW_PLAIN = "--allow-plain";
-    private static final String OPEN_NETWORK = "--open-network";
     private static final int PORTS_PER_NODE = 10;
 
-    // Offsets from a node's first port.
-    private static final int NODE_METRICS = 5;
-    private static final int FEED_METRICS = 8;
-    private static final int FEED = 9;
+    /** A dead host costs each look at a cluster this long. */
+    private static final Duration LOOK_TIMEOUT = Duration.ofSeconds(2);
 
     final Path folder;
     final VenueFile file;
-    final List<Part> parts = new ArrayList<>();
+
+    /** This machine among the file's hosts; null if the file has none, or does not list this machine. */
+    final String host;
+
+    /** The parts of all hosts. */
+    final List<Part> allParts;
+
+    /** The parts of this machine. */
+    final List<Part> parts;
 
     /** The directory is absolute. */
     Venue(Path folder, ConfFile conf) {
+        this(folder, conf, VenueHosts::own);
+    }
+
+    /** The venue as the host that {@code finder} returns sees it. */
+    Venue(Path folder, ConfFile conf, Function<VenueHosts, String> finder) {
         this.folder = folder;
         file = new VenueFile(conf);
-        IntStream.range(0, file.shards).forEach(this::addShard);
-        for (int i = 0; i < file.http.size(); i++) {
-            add(
-                    PartKind.HTTP,
-                    Part.ALL_SHARDS,
-                    i,
-                    file.http.get(i),
-                    List.of("gateway", "--wait", "--cluster=" + folder));
-        }
-        for (int i = 0; i < file.binary.size(); i++) {
-            add(PartKind.BINARY, Part.ALL_SHARDS, i, file.binary.get(i), List.of("binary", "--cluster=" + folder));
-        }
-        if (file.export != null) {
-            List<String> words = new ArrayList<>(
-                    List.of("log", "export", "--follow", "--rebuild-after-restore", "--to=" + file.export));
-            words.addAll(
-                    isSharded()
-                            ? List.of("--dir=" + folder)
-                            : members(0).stream()
-                                    .map(member -> "--connect=" + member.archive())
-                                    .toList());
-            add(PartKind.EXPORT, Part.ALL_SHARDS, 0, null, words);
-        }
-        if (file.hasRelay) {
-            add(PartKind.RELAY, Part.ALL_SHARDS, 0, null, List.of("shards", "relay", "--cluster=" + folder));
-        }
-        parts.sort(Comparator.comparing(Part::kind));
+        host = finder.apply(file.hosts);
+        allParts = new PartPlan(this).all();
+        parts = partsOn(host);
     }
 
-    private void addShard(int shard) {
-        List<Member> members = members(shard);
-        Path home = folder(shard);
-        String cluster = "--cluster=" + home;
-        for (int id = 0; id < members.size(); id++) {
-            Member member = members.get(id);
-            String node = "node-" + id;
-            parts.add(new Part(
-                    prefix(shard) + node,
-                    PartKind.NODE,
-                    shard,
-                    id,
-                    InetSocketAddress.createUnresolved(member.host(), member.basePort()),
-                    InetSocketAddress.createUnresolved(file.metrics, member.basePort() + NODE_METRICS),
-                    null,
-                    List.of("node", "run", home.resolve(node + ".properties").toString()),
-                    home.resolve(node + ".log")));
-            if (id < file.feeds) {
-                add(
-                        PartKind.FEED,
-                        shard,
-                        id,
-                        InetSocketAddress.createUnresolved(member.host(), member.basePort() + FEED),
-                        List.of(
-                                "feed",
-                                cluster,
-                                "--all-history",
-                                "--data=" + home.resolve(id == 0 ? "feed" : "feed-" + id)));
-            }
-        }
-        for (int i = 0; i < file.fix.size(); i++) {
-            InetSocketAddress first = file.fix.get(i);
-            add(
-                    PartKind.FIX,
-                    shard,
-                    i,
-                    InetSocketAddress.createUnresolved(first.getHostString(), first.getPort() + shard),
-                    List.of("fix", cluster));
-        }
-        if (file.backup != null) {
-            List<String> words = new ArrayList<>(List.of(
-                    "backup",
-                    "create",
-                    "--follow",
-                    "--to=" + backup(shard),
-                    "--follow-restores",
-                    "--merge-after-upgrade",
-                    "--settings=" + home,
-                    members.stream().map(Member::toString).collect(Collectors.joining(",", "--members=", ""))));
-            if (isSharded()) {
-                words.add("--shard=" + shard);
-            }
-            if (file.retention != null) {
-                words.add("--retention=" + file.retention);
-            }
-            if (file.retention != null && file.hasSeal) {
-                words.add("--seal=" + seal(shard));
-            }
-            add(PartKind.BACKUP, shard, 0, null, words);
-        }
-        if (file.hasSeal) {
-            add(PartKind.SEAL, shard, 0, null, List.of("seal", "run", "--follow", cluster, "--seal=" + seal(shard)));
+    /** Whether the file has {@code hosts}. */
+    boolean isSpread() {
+        return file.hosts.areSeveral();
+    }
+
+    boolean runs(String on, PartKind kind) {
+        return file.has(kind) && (on == null ? !isSpread() : file.hosts.of(kind).contains(on));
+    }
+
+    boolean runsHere(PartKind kind) {
+        return runs(host, kind);
+    }
+
+    List<Part> partsOn(String on) {
+        return allParts.stream().filter(part -> Objects.equals(part.host(), on)).toList();
+    }
+
+    /** This machine's parts. On a machine that is no host, one part of each name, so that the whole file is checked. */
+    List<Part> checkedParts() {
+        Set<String> names = new HashSet<>();
+        return isSpread() && host == null
+                ? allParts.stream().filter(part -> names.add(part.name())).toList()
+                : parts;
+    }
+
+    /** Throws unless the file is meant for this machine. */
+    void requireHost() {
+        if (isSpread() && host == null) {
+            throw file.conf.wrong(VenueHosts.KEY, file.hosts.whyNotOwn(), null);
         }
     }
 
-    private void add(PartKind kind, int shard, int index, InetSocketAddress address, List<String> command) {
-        int base = basePort(Math.max(0, shard));
-        int metrics = switch (kind) {
-            case BACKUP -> base + 50;
-            case SEAL -> base + 51;
-            case EXPORT -> base + 52;
-            case RELAY -> base + 53;
-            case BINARY -> base + VenueFile.BINARY_OFFSET + 1 + index;
-            case HTTP -> base + 60 + index;
-            case FIX -> base + 70 + index;
-            default -> address.getPort() - FEED + FEED_METRICS;
-        };
-        PartKey key = switch (kind) {
-            case BINARY -> null;
-            case BACKUP -> file.retention == null ? PartKey.BACKUP : PartKey.PURGE;
-            default -> PartKey.valueOf(kind.name());
-        };
-        List<String> words = new ArrayList<>(command);
-        if (address != null) {
-            words.add("--listen=" + Part.text(address));
-        }
-        if (key != null) {
-            words.add("--key=" + key.file(folder));
-        }
-        words.add("--metrics=" + file.metrics + ":" + metrics);
-        words.addAll(file.conf.words(kind + ".options"));
-        if (file.hasOpenMetrics() && !words.contains(OPEN_NETWORK)) {
-            words.add(OPEN_NETWORK);
-        }
-        String name = prefix(shard) + kind + (address == null ? "" : "-" + index);
-        parts.add(new Part(
-                name,
-                kind,
-                shard,
-                index,
-                address,
-                InetSocketAddress.createUnresolved(file.metrics, metrics),
-                key,
-                words,
-                folder.resolve("logs").resolve(name + ".log")));
+    /** Where this machine reads the metrics and probes of a part. */
+    PartProbe probe(Part part) {
+        return new PartProbe(part.host() == null ? file.probeHost() : part.host(), part.metricsPort());
     }
 
-    private String prefix(int shard) {
-        return isSharded() && shard != Part.ALL_SHARDS ? "shard-" + shard + "-" : "";
+    /** The metrics addresses of a shard's backups on the other hosts. */
+    List<String> otherBackups(String on, int shard) {
+        return file.hosts.of(PartKind.BACKUP).stream()
+                .filter(other -> file.backup != null && !other.equals(on))
+                .map(other -> other + ":" + (basePort(shard) + BACKUP_METRICS))
+                .toList();
+    }
+
+    Path signingKey(int shard) {
+        return folder.resolve(PartKey.FOLDER)
+                .resolve(folder.relativize(seal(shard)))
+                .resolve(VenueKeys.SIGNING_KEY);
+    }
+
+    Path cookieSecret() {
+        return folder.resolve(PartKey.FOLDER).resolve("cookie.secret");
+    }
+
+    LocalCluster.Spread spread(int shard) {
+        List<String> hosts = file.hosts.of(PartKind.NODE);
+        return new LocalCluster.Spread(
+                hosts, host == null ? -1 : hosts.indexOf(host), basePort(shard), HostNode.class.getName());
+    }
+
+    /** A shard's members, to be asked over the network with a key that this machine holds. */
+    RemoteCluster remote(int shard) {
+        return new RemoteCluster(members(shard), viewKey(shard), LOOK_TIMEOUT);
+    }
+
+    /** A key that may read the status; null if this user can read none. */
+    SigningKey viewKey(int shard) {
+        List<Path> files = new ArrayList<>(List.of(folder(shard).resolve(VenueKeys.NODES_KEY)));
+        checkedParts().stream()
+                .filter(part -> part.key() != null && part.kind() != PartKind.RELAY)
+                .forEach(part -> files.add(part.key().file(folder)));
+        try {
+            return files.stream()
+                    .filter(Files::isReadable)
+                    .findFirst()
+                    .map(SigningKey::read)
+                    .orElse(null);
+        } catch (IllegalArgumentException | IllegalStateException | UncheckedIOException e) {
+            // The key's own part reports the damage.
+            return null;
+        }
     }
 
     boolean isSharded() {
@@ -221,7 +192,12 @@ final class Venue {
     }
 
     boolean hasBackup(int shard) {
-        return file.backup != null && Backup.hasIncrement(backup(shard));
+        return runsHere(PartKind.BACKUP) && Backup.hasIncrement(backup(shard));
+    }
+
+    /** Whether this directory shows that a shard has had a record. */
+    boolean hasBegun(int shard) {
+        return Files.exists(folder(shard).resolve(BEGUN)) || hasBackup(shard);
     }
 
     Path seal(int shard) {
@@ -245,6 +221,16 @@ final class Venue {
 
     /** That of the shard that is furthest from open, as far as the shards have leaders. */
     SiteState siteState() {
+        if (isSpread() && !runsHere(PartKind.NODE)) {
+            return IntStream.range(0, file.shards)
+                    .mapToObj(shard -> {
+                        RemoteCluster asked = remote(shard);
+                        asked.look();
+                        return asked.siteState();
+                    })
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
+        }
         return IntStream.range(0, file.shards)
                 .mapToObj(this::cluster)
                 .flatMap(Optional::stream)
@@ -272,6 +258,9 @@ final class Venue {
     }
 
     List<Member> members(int shard) {
+        if (isSpread()) {
+            return spread(shard).members();
+        }
         return cluster(shard)
                 .map(LocalCluster::members)
                 .orElseGet(() -> IntStream.range(0, file.nodes)
@@ -282,10 +271,14 @@ final class Venue {
     SortedMap<String, String> nodeSettings() {
         SortedMap<String, String> all = new TreeMap<>(file.nodeSettings);
         all.put(NodeSettings.Key.REQUIRE_KEYS.text, "true");
-        all.put(NodeSettings.Key.METRICS.text, file.metrics + ":+" + NODE_METRICS);
+        all.put(NodeSettings.Key.METRICS.text, file.metricsOn(host) + ":+" + NODE_METRICS);
         if (file.hasOpenMetrics()) {
-            // This only permits the address above. The members stay on loopback.
+            // On one machine this only permits the address above, and the members stay on loopback.
             all.put(NodeSettings.Key.OPEN_NETWORK.text, "true");
+        }
+        if (isSpread() && file.nodes > 1) {
+            // No host sees whether another has a log, so two empty ones must not begin a new exchange.
+            all.putIfAbsent(NodeSettings.Key.WHEN_EMPTY.text, "reseed");
         }
         return all;
     }
@@ -293,6 +286,7 @@ final class Venue {
     /** All that a part reads only when it starts. If this text changes, it must be restarted. */
     String settings(Part part) {
         return file.heap(part.kind())
+                + (isSpread() ? members(0) + VenueSecrets.fingerprints(this, part) : "")
                 + (part.isNode()
                         ? nodeSettings()
                         : List.of(
@@ -324,7 +318,7 @@ final class Venue {
         return new SecretsFile(folder.resolve(SECRETS)).variables;
     }
 
-    /** A gateway's address for a client on this machine. */
+    /** A gateway's address for its clients. */
     static String url(Part gateway) {
         boolean hasTls = gateway.hasOption(KEY_STORE);
         String scheme = switch (gateway.kind()) {
@@ -332,7 +326,14 @@ final class Venue {
             case BINARY -> hasTls || !gateway.hasOption(ALLOW_PLAIN) ? "tls://" : "tcp://";
             default -> "";
         };
-        return scheme + Part.text(gateway.address());
+        return scheme + gateway.reachedAt();
+    }
+
+    /** What clients must trust, if the venue has created the gateways' certificate. */
+    Optional<Path> ownCertificate() {
+        return VenueSecrets.usesSelfSigned(this)
+                ? Optional.of(folder.resolve(VenueSecrets.SELF_SIGNED_PEM))
+                : developmentCertificate();
     }
 
     /** What clients of the binary gateways must trust, if these create their own certificate. */

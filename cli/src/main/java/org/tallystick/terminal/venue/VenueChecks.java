@@ -26,6 +26,7 @@ import org.tallystick.gateway.common.Tls;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.local.ClusterResize;
+import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.storage.Reseed;
 import org.tallystick.terminal.console.CommandTree;
 import org.tallystick.terminal.console.Failures;
@@ -53,8 +54,11 @@ final class VenueChecks {
     void checkFile(CommandTree commands) throws IOException {
         new ValueChecks(venue, commands).check(conf.values().keySet());
         checkWithoutSecrets();
+        if (venue.isSpread()) {
+            new VenueSecrets(venue).checkPresent();
+        }
         Map<String, String> secrets = venue.secrets();
-        venue.parts.stream()
+        venue.checkedParts().stream()
                 .filter(part -> !part.isNode() && part.shard() <= 0)
                 .forEach(part -> checkOptions(part, commands, secrets));
     }
@@ -66,11 +70,37 @@ final class VenueChecks {
             all.add(conf.wrong(VenueFile.RETENTION, "M means megabytes. For months, write days, such as 90d", null)
                     .getMessage());
         }
+        if (venue.isSpread()) {
+            all.addAll(hostWarnings());
+        }
+        return all;
+    }
+
+    private List<String> hostWarnings() throws IOException {
+        List<String> all = new ArrayList<>(file.hosts.checkAddresses(file.hosts.all()));
+        Stream.ofNullable(new VenueSecrets(venue).certificateWarning()).forEach(all::add);
+        Stream.of(PartKind.BACKUP, PartKind.SEAL, PartKind.EXPORT)
+                .filter(kind ->
+                        file.has(kind) && file.nodes > 1 && file.hosts.of(kind).size() == 1)
+                .forEach(kind -> all.add("the loss of " + file.hosts.of(kind).get(0) + " would stop the " + kind
+                        + ". Name a second host in " + VenueHosts.keyOf(kind)));
+        for (int shard = 0; shard < file.shards && venue.host != null; shard++) {
+            if (!venue.runsHere(PartKind.SEAL) && Files.exists(venue.seal(shard))) {
+                all.add(venue.host + " runs no sealer, so delete " + venue.seal(shard)
+                        + ". It may hold the signing key, and it would hold up a purge");
+            }
+        }
         return all;
     }
 
     /** All that needs neither keys nor passwords. */
     void checkWithoutSecrets() throws IOException {
+        if (venue.isSpread()) {
+            file.hosts.checkAddresses(venue.cluster(0).filter(LocalCluster::isSpread).stream()
+                    .flatMap(cluster -> cluster.members().stream())
+                    .map(Member::host)
+                    .toList());
+        }
         checkFixed();
         checkNodeSettings();
         checkPortsDiffer();
@@ -88,6 +118,8 @@ final class VenueChecks {
         for (int shard = 0; shard < file.shards; shard++) {
             ClusterResize.unfinished(venue.folder(shard)).ifPresent(why -> conf.require(false, VenueFile.NODES, why));
             Properties started = venue.started(shard);
+            int number = shard;
+            venue.cluster(shard).ifPresent(cluster -> checkMove(cluster, venue.members(number)));
             int nodes = venue.members(shard).size();
             conf.require(
                     nodes == file.nodes,
@@ -101,6 +133,39 @@ final class VenueChecks {
                     file.durability.equals(durability),
                     VenueFile.DURABILITY,
                     "the first start fixed it at " + durability);
+        }
+    }
+
+    /** Checks a change of a cluster's hosts. A node's data belongs to its place in the list. */
+    private void checkMove(LocalCluster cluster, List<Member> wanted) {
+        List<Member> before = cluster.members();
+        conf.require(
+                venue.isSpread() || !cluster.isSpread(),
+                VenueHosts.KEY,
+                "the venue runs on several hosts. To move it to one, take over from its backup with --set hosts=off");
+        if (!venue.isSpread()) {
+            return;
+        }
+        conf.require(
+                wanted.size() >= before.size(),
+                VenueFile.NODES,
+                "the cluster has " + before.size() + ". For fewer, take over from its backup into new directories");
+        conf.require(
+                cluster.isSpread() && wanted.size() == before.size() || !cluster.isAnyRunning(),
+                VenueHosts.KEY,
+                "all nodes must stop for this change. Run 'tally venue down' on every machine first");
+        for (int id = 0; id < before.size() && cluster.isSpread(); id++) {
+            String host = before.get(id).host();
+            int now = file.hosts.of(PartKind.NODE).indexOf(host);
+            conf.require(
+                    now < 0 || now == id,
+                    VenueHosts.KEY,
+                    host + " has the data of node " + id + ", so it must keep its place in the list");
+            conf.require(
+                    before.get(id).basePort() == wanted.get(id).basePort(),
+                    VenueFile.PORTS,
+                    "the first start on several hosts fixed it at "
+                            + (before.get(0).basePort() - wanted.get(0).basePort() + file.ports));
         }
     }
 
@@ -153,7 +218,7 @@ final class VenueChecks {
                     "backup",
                     "the venue uses " + target + " for something else");
         }
-        if (file.export != null) {
+        if (venue.runsHere(PartKind.EXPORT)) {
             try {
                 RowStore.at(file.export).close();
             } catch (ExportException | IllegalArgumentException e) {
@@ -192,7 +257,8 @@ final class VenueChecks {
             Path store = parsed.matchedOptionValue("--tls-keystore", null);
             SSLContext tls = store == null
                     ? null
-                    : Tls.readKeyStore(venue.folder.resolve(store), secrets.getOrDefault("TALLY_TLS_PASSWORD", ""));
+                    : Tls.readKeyStore(
+                            venue.folder.resolve(store), secrets.getOrDefault(VenueSecrets.TLS_PASSWORD, ""));
             if (command.getCommand() instanceof GatewayCommand gateway) {
                 gateway.checkOptions(tls);
             } else if (command.getCommand() instanceof FixCommand gateway) {
@@ -220,7 +286,7 @@ final class VenueChecks {
 
     private void checkPortsDiffer() {
         Map<Integer, Map.Entry<String, Part>> users = new HashMap<>();
-        for (Part part : venue.parts) {
+        for (Part part : venue.checkedParts()) {
             for (InetSocketAddress socket : part.sockets()) {
                 String key = keyOf(part, socket);
                 Map.Entry<String, Part> other = users.put(socket.getPort(), Map.entry(key, part));
@@ -243,9 +309,7 @@ final class VenueChecks {
     /** Empty nodes would silently begin a new exchange, for example if their disk is not mounted. */
     void checkRecordExists() {
         for (int shard = 0; shard < file.shards; shard++) {
-            Path mark = venue.folder(shard).resolve(Venue.BEGUN);
-
-            if ((Files.exists(mark) || venue.hasBackup(shard))
+            if (venue.hasBegun(shard)
                     && venue.cluster(shard).stream()
                             .flatMap(cluster -> cluster.nodes().stream())
                             .allMatch(node -> Reseed.isEmpty(node.folder()))) {
@@ -268,8 +332,8 @@ final class VenueChecks {
         for (Part part : venue.parts) {
             if (part.isNode()
                     && venue.cluster(part.shard())
-                            .filter(cluster ->
-                                    cluster.glance().nodes().get(part.index()).isRunning())
+                            .filter(cluster -> part.index() < cluster.nodes().size()
+                                    && cluster.glanceAt(part.index()).isRunning())
                             .isPresent()) {
                 continue;
             }

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 /** {@code tally venue}. */
 @Command(
         name = "venue",
-        description = "Runs a whole exchange on this machine, from one file.",
+        description = "Runs a whole exchange on one machine or several, from one file.",
         subcommands = {
             VenueInitCommand.class,
             VenueUpCommand.class,
@@ -18,6 +18,8 @@ import picocli.CommandLine.Command;
             LostCommand.class,
             VenueOpenCommand.class,
             VenueUnitsCommand.class,
-            VenueTargetsCommand.class
+            VenueTargetsCommand.class,
+            VenueSecretsCommand.class,
+            VenueFirewallCommand.class
         })
 public final class VenueCommand extends CommandGroup {}

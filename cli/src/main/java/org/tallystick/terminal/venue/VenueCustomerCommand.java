@@ -5,13 +5,14 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.gateway.fix.message.FixFields;
-import org.tallystick.node.local.LocalCluster;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.Wording;
@@ -56,9 +57,10 @@ final class VenueCustomerCommand extends VenueJob {
                 name + " is reserved for a part of the venue");
         return locked(() -> {
             Venue venue = readApplied();
+            operator.require(venue);
             if (!IntStream.range(0, venue.file.shards)
                     .allMatch(shard -> venue.cluster(shard)
-                            .filter(LocalCluster::isAnyRunning)
+                            .filter(cluster -> cluster.isSpread() || cluster.isAnyRunning())
                             .isPresent())) {
                 throw new IllegalStateException(
                         "the venue or one of its shards is down; start it with " + command("up"));
@@ -94,18 +96,23 @@ final class VenueCustomerCommand extends VenueJob {
         return known.isEmpty();
     }
 
+    /** The gateways of all hosts. A loopback address counts once. */
+    private static List<Part> gateways(Venue venue, PartKind kind) {
+        Set<String> seen = new HashSet<>();
+        return venue.allParts.stream()
+                .filter(part -> part.kind() == kind && seen.add(part.reachedAt()))
+                .toList();
+    }
+
     /** The customer creates its own key, so the venue never holds the private half. */
     private List<String> binarySteps(Venue venue) {
-        List<Part> gateways = venue.parts(PartKind.BINARY);
+        List<Part> gateways = gateways(venue, PartKind.BINARY);
         if (gateways.isEmpty()) {
             return List.of();
         }
         String urls = Venue.url(gateways.get(0))
-                + gateways.stream()
-                        .skip(1)
-                        .map(part -> "," + Part.text(part.address()))
-                        .collect(Collectors.joining());
-        String trust = venue.developmentCertificate()
+                + gateways.stream().skip(1).map(part -> "," + part.reachedAt()).collect(Collectors.joining());
+        String trust = venue.ownCertificate()
                 .map(file -> " --tls-ca " + Wording.quoted(file.toString()))
                 .orElse("");
         String key = name + ".key";
@@ -120,8 +127,9 @@ final class VenueCustomerCommand extends VenueJob {
 
     private void print(Venue venue, boolean isNew, JsonNode made) {
         String token = made.path("token").textValue();
-        List<String> http = venue.parts(PartKind.HTTP).stream().map(Venue::url).toList();
-        List<Part> fix = venue.parts(PartKind.FIX);
+        List<String> http =
+                gateways(venue, PartKind.HTTP).stream().map(Venue::url).toList();
+        List<Part> fix = gateways(venue, PartKind.FIX);
         if (isJson) {
             say(
                     "%s",
@@ -134,19 +142,17 @@ final class VenueCustomerCommand extends VenueJob {
                             .put("http", http)
                             .put(
                                     "binary",
-                                    venue.parts(PartKind.BINARY).stream()
+                                    gateways(venue, PartKind.BINARY).stream()
                                             .map(Venue::url)
                                             .toList())
                             .put(
                                     "tlsCa",
-                                    venue.developmentCertificate()
-                                            .map(Path::toString)
-                                            .orElse(null))
+                                    venue.ownCertificate().map(Path::toString).orElse(null))
                             .put(
                                     "fix",
                                     fix.stream()
                                             .map(part -> new JsonFields()
-                                                    .put("address", Part.text(part.address()))
+                                                    .put("address", part.reachedAt())
                                                     .put("shard", part.shard())
                                                     .put("beginString", "FIX.4.4")
                                                     .put("senderCompID", name)
@@ -157,7 +163,7 @@ final class VenueCustomerCommand extends VenueJob {
         PrintWriter err = err();
         err.println(isNew ? "Added " + name + ", with the account " + name + "." : name + " exists already.");
         http.forEach(url -> err.println("  HTTP  " + url + "/api/v1, with the header 'Authorization: Bearer TOKEN'"));
-        fix.forEach(part -> err.println("  FIX   " + Part.text(part.address())
+        fix.forEach(part -> err.println("  FIX   " + part.reachedAt()
                 + (venue.isSharded() ? " for shard " + part.shard() : "") + ", FIX.4.4, SenderCompID=" + name
                 + ", TargetCompID=" + FixFields.COMP_ID + ", Password(554)=TOKEN"));
         binarySteps(venue).forEach(err::println);

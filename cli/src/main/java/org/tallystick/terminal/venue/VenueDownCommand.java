@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Stops the venue, or some of its parts.",
             "Gateways and relay stop first. Seal and export catch up and stop, then the nodes. A last backup follows.",
-            "Data and resting orders stay. It works even if the venue file is wrong."
+            "Data and resting orders stay. It works even if the venue file is wrong. Of several hosts, it stops this one."
         },
         exitCodeList = {
             "0:stopped, now or already",
@@ -59,6 +59,12 @@ final class VenueDownCommand extends VenueJob {
         if (running.stream().anyMatch(PartProcess::isUnit)) {
             throw new IllegalStateException("systemd runs this venue: stop its target or a unit with 'systemctl stop'");
         }
+        if (venue.isSpread()) {
+            HostStart.cancel(venue.folder);
+            new OtherHosts(venue)
+                    .whyNeeded(parts.stream().filter(Part::isNode).toList())
+                    .ifPresent(why -> warn("trading stops: " + why));
+        }
         Map<Boolean, List<PartProcess>> byWriting = running.stream()
                 .filter(each -> each.kind() != PartKind.NODE
                         && (isWhole
@@ -78,7 +84,7 @@ final class VenueDownCommand extends VenueJob {
                     exitCode = ExitCodes.FAILED;
                 }
             }
-            report("The venue is down.");
+            report(venue.isSpread() ? "This host is down." : "The venue is down.");
         }
         return exitCode;
     }

@@ -31,6 +31,7 @@ final class VenueFile {
     static final String RETENTION = "retention";
     static final String INSTRUMENTS = "instruments";
     static final String METRICS = "metrics";
+    static final String BOOTSTRAP_KEY = "node.bootstrapKey";
     static final String NODE_PREFIX = "node.";
     static final String HOST = "[\\w.-]+|\\[[\\p{XDigit}:.]+]";
 
@@ -44,7 +45,7 @@ final class VenueFile {
     private static final int MAX_BINARY_GATEWAYS = 5;
     private static final String ON = "(?i)on|yes|true";
     private static final int MAX_PORT = 65_535;
-    private static final String OFF = "(?i)off|no|false|none";
+    static final String OFF = "(?i)off|no|false|none";
     private static final Pattern ADDRESS = Pattern.compile("(?:(" + HOST + "):)?(\\d{1,5})");
     private static final Set<String> OWN_NODE_SETTINGS =
             Set.of("folder", "memberId", "members", DURABILITY, THREADING, "requireKeys", METRICS, "nodeKey", "log");
@@ -54,6 +55,7 @@ final class VenueFile {
     final int shards;
     final int ports;
     final int feeds;
+    final VenueHosts hosts;
     final String durability;
 
     /** Null keeps that of the last start. */
@@ -80,12 +82,16 @@ final class VenueFile {
         this.conf = conf;
         readKeys();
         conf.require(conf.line(NODES) > 0, NODES, "every venue needs this key: 1, 3 or 5");
+        VenueHosts.requireOddCount(conf);
         nodes = Integer.parseInt(conf.get(NODES, null, "[135]", "1, 3 or 5"));
         shards = conf.number(SHARDS, 1, 1, LocalShards.MOST);
         ports = conf.number(PORTS, DEFAULT_PORTS, Part.FIRST_USER_PORT, MAX_PORT + 1 - shards * PORTS_PER_SHARD);
-        feeds = conf.get(FEEDS, "").matches(OFF) ? 0 : conf.number(FEEDS, Math.min(2, nodes), 0, 5);
+        feeds = conf.get(FEEDS, "").matches(OFF)
+                ? 0
+                : conf.number(FEEDS, VenueHosts.areNamed(conf) ? nodes : Math.min(2, nodes), 0, 5);
         conf.require(
                 feeds <= nodes, FEEDS, "at most one for each node, because clients look for them beside the nodes");
+        hosts = new VenueHosts(conf, nodes, feeds);
         durability = conf.get(DURABILITY, "disk", "disk|memory", "disk or memory");
         threading = conf.get(THREADING, null, "auto|quiet|local|dedicated", "auto, quiet, local or dedicated");
         metrics = conf.get(
@@ -97,7 +103,8 @@ final class VenueFile {
         conf.require(
                 !hasOpenMetrics() || "true".equals(conf.get(open, "true")),
                 open,
-                "contradicts metrics in line " + conf.line(METRICS) + ". Remove one of them");
+                "contradicts " + (hosts.areSeveral() ? "hosts" : "metrics in line " + conf.line(METRICS))
+                        + ". Remove one of them");
         http = addresses("http", MAX_GATEWAYS, MAX_PORT);
         fix = addresses("fix", MAX_GATEWAYS, MAX_PORT + 1 - shards);
         // Not 9880: that is the usual FIX port of shard 2, and a second venue would have to move it.
@@ -121,6 +128,7 @@ final class VenueFile {
                 "'" + symbol + "' is not a symbol: expected up to " + MessageLimits.MAX_NAME_LENGTH
                         + " ASCII characters without spaces, and commas only between symbols"));
         Stream.of(PartKind.values()).forEach(this::heap);
+        hosts.check(this);
     }
 
     private void readKeys() {
@@ -129,6 +137,8 @@ final class VenueFile {
         EnumSet.range(PartKind.HTTP, PartKind.RELAY).forEach(kind -> known.add(kind.toString()));
         EnumSet.range(PartKind.FEED, PartKind.RELAY)
                 .forEach(kind -> known.addAll(List.of(kind + ".heap", kind + ".options")));
+        known.add(VenueHosts.KEY);
+        Stream.of(PartKind.values()).map(VenueHosts::keyOf).forEach(known::add);
         Stream.of(NodeSettings.Key.values()).forEach(key -> known.add(NODE_PREFIX + key.text));
         conf.values().forEach((key, value) -> {
             conf.requirePlainKey(key);
@@ -139,7 +149,7 @@ final class VenueFile {
                 throw conf.wrong(key, "unknown key. " + hint + "See docs/operating/venue.md", null);
             }
             conf.require(!value.isEmpty(), key, "has no value. Give it one, or remove the line");
-            if (key.startsWith(NODE_PREFIX)) {
+            if (key.startsWith(NODE_PREFIX) && !key.equals(VenueHosts.keyOf(PartKind.NODE))) {
                 String setting = key.substring(NODE_PREFIX.length());
                 conf.require(
                         !OWN_NODE_SETTINGS.contains(setting),
@@ -152,12 +162,40 @@ final class VenueFile {
     }
 
     boolean hasOpenMetrics() {
-        return !List.of(Part.LOOPBACK, "localhost", "[::1]").contains(metrics);
+        return hosts.areSeveral() || !isLoopback(metrics);
+    }
+
+    static boolean isLoopback(String host) {
+        return List.of(Part.LOOPBACK, "localhost", "[::1]").contains(host);
+    }
+
+    static boolean isWildcard(String host) {
+        return host.matches("[0.]+|\\[[0:]+]");
+    }
+
+    /** The address that the metrics of a host's parts bind. The host is null on one machine. */
+    String metricsOn(String host) {
+        return host == null || isWildcard(metrics) ? metrics : host;
+    }
+
+    /** Whether the file turns a kind of part on. */
+    boolean has(PartKind kind) {
+        return switch (kind) {
+            case NODE -> true;
+            case FEED -> feeds > 0;
+            case HTTP -> !http.isEmpty();
+            case FIX -> !fix.isEmpty();
+            case BINARY -> !binary.isEmpty();
+            case BACKUP -> backup != null;
+            case SEAL -> hasSeal;
+            case EXPORT -> export != null;
+            case RELAY -> hasRelay;
+        };
     }
 
     /** Where this machine reaches the metrics and probes. */
     String probeHost() {
-        return metrics.matches("[0.]+|\\[[0:]+]") ? Part.LOOPBACK : metrics;
+        return isWildcard(metrics) ? Part.LOOPBACK : metrics;
     }
 
     /** Null unless the export goes to DuckDB. */

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.agrona.IoUtil;
+import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.LocalShards;
 import org.tallystick.terminal.console.ExitCodes;
@@ -23,22 +25,29 @@ import picocli.CommandLine.Option;
 /** {@code tally venue init}. */
 @Command(
         name = "init",
-        description = {"Writes the file that describes a new venue.", "It starts nothing, and never overwrites a file."
+        description = {
+            "Writes the file that describes a new venue.",
+            "It starts nothing, and never overwrites a file. With hosts, it also creates all keys, and a certificate."
         },
         exitCodeList = {"0:written", "1:the directory has a venue or a cluster already", "2:usage error"},
-        footer = {"  tally venue init", "  tally venue init --dir /var/lib/tallystick --set nodes=3 --set fix=off"})
+        footer = {
+            "  tally venue init",
+            "  tally venue init --set hosts=10.0.0.1,10.0.0.2,10.0.0.3",
+            "  tally venue init --dir /var/lib/tallystick --set nodes=3 --set fix=off"
+        })
 final class VenueInitCommand extends VenueJob {
     private static final String TEMPLATE = """
             # A Tallystick venue. 'tally venue up' applies this file, also after an edit.
             # Paths are relative to this directory. docs/operating/venue.md lists all keys.
 
             nodes = 1 # 1, 3 or 5
+            # hosts = 10.0.0.1, 10.0.0.2, 10.0.0.3 # a machine for each node
             heap = 4g # the most that a node may use
             threading = auto # how a node uses the cores
 
             # Decide these before the first start.
             shards = 1 # clusters; only a venue with 2 or more can add some
-            ports = 20000 # the first of 100 loopback ports for each shard
+            ports = 20000 # the first of 100 private ports for each shard
             durability = disk # what an acknowledged order survives: disk or memory
 
             # Each of these can be 'off'.
@@ -72,14 +81,25 @@ final class VenueInitCommand extends VenueJob {
             throw new IllegalStateException(namedFolder() + " has a cluster already. Name a new directory with --dir");
         }
         values.forEach(ConfFile::checkSetting);
+        boolean isSpread = VenueHosts.areNamed(new ConfFile(path, text()));
+        if (isSpread) {
+            addDefaultsOfHosts(new ConfFile(path, text()));
+        }
         int shards = new VenueFile(new ConfFile(path, text())).shards;
         values.computeIfAbsent(
                 VenueFile.PORTS,
                 any -> Integer.toString(LocalShards.freePorts(folder, shards * VenueFile.PORTS_PER_SHARD)));
-        VenueChecks checks = new VenueChecks(new Venue(folder, new ConfFile(path, text())));
-        checks.checkFile(commands());
+        Venue venue = new Venue(folder, new ConfFile(path, text()));
+        VenueChecks checks = new VenueChecks(venue);
+        if (isSpread) {
+            new ValueChecks(venue, commands()).check(venue.file.conf.values().keySet());
+            checks.checkWithoutSecrets();
+        } else {
+            checks.checkFile(commands());
+        }
         checks.warnings().forEach(this::warn);
-        if (!Files.isDirectory(folder)) {
+        boolean isNew = !Files.isDirectory(folder);
+        if (isNew) {
             Files.createDirectories(folder);
         }
         if (VenueFolder.isOwn(folder) && Arrays.equals(folder.toFile().list(), new String[0])) {
@@ -87,8 +107,15 @@ final class VenueInitCommand extends VenueJob {
         } else if (Files.getPosixFilePermissions(folder).contains(PosixFilePermission.OTHERS_EXECUTE)) {
             warn("other users can enter " + folder + ", which will hold all orders. Give it mode 700");
         }
-        Files.writeString(path, text(), StandardOpenOption.CREATE_NEW);
-        say("Wrote %s. Review it, and start the venue with %s.", path, command("up"));
+        Files.writeString(path, isSpread ? createSecrets(venue, isNew) : text(), StandardOpenOption.CREATE_NEW);
+        if (isSpread) {
+            say("Wrote %s, and all keys. Copy %s to each host, and run %s there.", path, namedFolder(), command("up"));
+            say(
+                    "%s says which secrets a host needs, and %s prints its rules.",
+                    command("secrets"), command("firewall"));
+        } else {
+            say("Wrote %s. Review it, and start the venue with %s.", path, command("up"));
+        }
         try {
             checks.checkPortsFree(List.of());
         } catch (IllegalArgumentException e) {
@@ -97,10 +124,51 @@ final class VenueInitCommand extends VenueJob {
         return ExitCodes.DONE;
     }
 
+    /** Every host serves customers over TLS. This machine cannot see which ports are free on the others. */
+    private void addDefaultsOfHosts(ConfFile conf) {
+        values.putIfAbsent(VenueFile.NODES, Integer.toString(VenueHosts.nodesOf(conf)));
+        values.putIfAbsent(VenueFile.PORTS, Integer.toString(VenueFile.DEFAULT_PORTS));
+        for (Map.Entry<String, Integer> gateway :
+                List.of(Map.entry("http", 8080), Map.entry("fix", 9878), Map.entry("binary", 9880))) {
+            values.putIfAbsent(gateway.getKey(), "0.0.0.0:" + gateway.getValue());
+            if (!values.get(gateway.getKey()).matches(VenueFile.OFF)) {
+                values.putIfAbsent(gateway.getKey() + ".options", Venue.KEY_STORE + " " + VenueSecrets.SELF_SIGNED);
+            }
+        }
+    }
+
+    /** Returns the text of the file, which names the operator's public key. If an option is wrong, no secret stays. */
+    private String createSecrets(Venue venue, boolean isFolderNew) throws IOException {
+        VenueSecrets secrets = new VenueSecrets(venue);
+        List<Path> created = secrets.create();
+        Venue complete = new Venue(
+                venue.folder, trusting(venue.file.conf, secrets.operatorKeys().get(0)));
+        try {
+            new VenueChecks(complete).checkFile(commands());
+        } catch (IllegalArgumentException e) {
+            (isFolderNew ? List.of(venue.folder) : created).forEach(path -> IoUtil.delete(path.toFile(), true));
+            throw e;
+        }
+        new VenueKeys(complete).collect();
+        return complete.file.conf.text();
+    }
+
+    /** The same file with the operator's key among the bootstrap keys, so that no node's host needs its private half. */
+    static ConfFile trusting(ConfFile conf, Path operatorKey) {
+        String own = VerifyingKey.read(operatorKey).hex();
+        String named = conf.get(VenueFile.BOOTSTRAP_KEY, "");
+        return named.contains(own)
+                ? conf
+                : conf.with(VenueFile.BOOTSTRAP_KEY, named.isEmpty() ? own : named + "," + own);
+    }
+
     private String text() {
+        String template = values.containsKey(VenueHosts.KEY)
+                ? TEMPLATE.replaceFirst("# hosts = [^#]*", "hosts = off ")
+                : TEMPLATE;
         Map<String, String> left = new LinkedHashMap<>(values);
         StringBuilder text = new StringBuilder(Pattern.compile("(?m)^(.+?) = (\\S+) (#.*)")
-                .matcher(TEMPLATE)
+                .matcher(template)
                 .replaceAll(line -> {
                     String setting = line.group(1) + " = "
                             + Objects.requireNonNullElse(left.remove(line.group(1)), line.group(2));

@@ -20,7 +20,8 @@ record VenueKeys(Venue venue) {
     /** Options of parts that name a file with a secret. */
     static final Set<String> OPTIONS = Set.of("--tls-keystore", "--cookie-secret", "--signing-key");
 
-    private static final String SIGNING_KEY = "signing.key";
+    static final String SIGNING_KEY = "signing.key";
+    static final String NODES_KEY = "nodes.key";
 
     Path folder() {
         return venue.folder.resolve(PartKey.FOLDER);
@@ -34,7 +35,7 @@ record VenueKeys(Venue venue) {
     /** The parts' secrets within the venue's directory, which no cluster knows of. */
     private List<Path> ofParts() {
         List<Path> files = new ArrayList<>(List.of(venue.folder.resolve(Venue.SECRETS)));
-        for (Part part : venue.parts) {
+        for (Part part : venue.allParts) {
             OPTIONS.stream()
                     .flatMap(part::values)
                     .map(name -> venue.folder.resolve(name).normalize())
@@ -42,6 +43,9 @@ record VenueKeys(Venue venue) {
                     .forEach(files::add);
         }
         developmentStore().ifPresent(files::add);
+        if (VenueSecrets.usesSelfSigned(venue)) {
+            files.add(venue.folder.resolve(VenueSecrets.SELF_SIGNED_PEM));
+        }
         return files;
     }
 
@@ -61,8 +65,10 @@ record VenueKeys(Venue venue) {
         List<Path> files = ofParts();
         files.add(venue.folder.resolve(LocalCluster.DEVELOPMENT_KEY));
         for (int shard = 0; shard < venue.file.shards; shard++) {
-            files.addAll(List.of(
-                    venue.folder(shard).resolve("nodes.key"), venue.seal(shard).resolve(SIGNING_KEY)));
+            files.add(venue.folder(shard).resolve(NODES_KEY));
+            if (!venue.isSpread()) {
+                files.add(venue.seal(shard).resolve(SIGNING_KEY));
+            }
         }
         boolean hasChanged = false;
         for (Path file : files) {
@@ -91,7 +97,9 @@ record VenueKeys(Venue venue) {
 
     /** A sealer that has lost its directory takes the rest from the backup. */
     void putBackSealKey(int shard) throws IOException {
-        putBack(folder(), venue.seal(shard).resolve(SIGNING_KEY));
+        if (!venue.isSpread()) {
+            putBack(folder(), venue.seal(shard).resolve(SIGNING_KEY));
+        }
     }
 
     /** Clients trust the development certificate, so it outlasts the gateways' directory. */

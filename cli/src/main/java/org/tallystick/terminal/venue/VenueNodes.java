@@ -37,6 +37,9 @@ record VenueNodes(Venue venue, Duration timeout, Consumer<String> say) {
         for (int shard = 0; shard < venue.file.shards; shard++) {
             LocalClusterConfig config = config(shard);
             LocalCluster.placeAt(config, venue.basePort(shard));
+            if (venue.isSpread()) {
+                LocalCluster.spread(venue.folder(shard), venue.spread(shard));
+            }
             configs.put(venue.folder(shard), config);
             int port = venue.members(shard).get(0).basePort();
             if (port != venue.basePort(shard)) {
@@ -58,7 +61,7 @@ record VenueNodes(Venue venue, Duration timeout, Consumer<String> say) {
     /** The nodes look there for the mark of a takeover. Unlike a setting, it can change while they run. */
     private void noteBackup(int shard) throws IOException {
         Path note = venue.folder(shard).resolve(TakeoverWatch.BACKUP_NOTE);
-        if (venue.file.backup == null) {
+        if (!venue.runsHere(PartKind.BACKUP)) {
             Files.deleteIfExists(note);
         } else {
             Path backup = venue.backup(shard);
@@ -93,8 +96,8 @@ record VenueNodes(Venue venue, Duration timeout, Consumer<String> say) {
                         file.threading == null
                                 ? null
                                 : Wording.value(Threading.class, VenueFile.THREADING, file.threading))
-                .heap(file.heap(PartKind.NODE))
-                .jvmFlag(PartProcess.flag(venue, venue.parts(PartKind.NODE).get(0)));
+                .heap(file.heap(PartKind.NODE));
+        venue.parts(PartKind.NODE).stream().limit(1).forEach(node -> config.jvmFlag(PartProcess.flag(venue, node)));
         venue.nodeFlags(shard).forEach(config::jvmFlag);
         Properties started = venue.started(shard);
         for (NodeSettings.Key key : NodeSettings.Key.values()) {
@@ -149,8 +152,27 @@ record VenueNodes(Venue venue, Duration timeout, Consumer<String> say) {
     }
 
     boolean isCurrent(Part node, List<PartProcess> running) {
-        long pid = cluster(node).glance().nodes().get(node.index()).pid();
+        long pid = cluster(node).glanceAt(node.index()).pid();
         return running.stream().anyMatch(process -> process.handle().pid() == pid && process.isCurrent(venue, node));
+    }
+
+    /** The running nodes that have old settings, or that the user has named. */
+    List<Part> due(List<Part> named, List<PartProcess> running) {
+        return venue.parts(PartKind.NODE).stream()
+                .filter(node -> venue.cluster(node.shard())
+                        .filter(cluster -> node.index() < cluster.nodes().size()
+                                && cluster.glanceAt(node.index()).isRunning())
+                        .isPresent())
+                .filter(node -> named.contains(node) || !isCurrent(node, running))
+                .toList();
+    }
+
+    /** Restarts nodes of different shards, and waits for none. */
+    void restartOwn(List<Part> nodes) {
+        for (Part node : nodes) {
+            say.accept("restarting " + node.name() + (venue.file.nodes == 1 ? "; trading pauses" : ""));
+            cluster(node).restart(node.index());
+        }
     }
 
     /** Restarts nodes one by one, leaders last, and never one that its cluster cannot spare. */
@@ -169,8 +191,7 @@ record VenueNodes(Venue venue, Duration timeout, Consumer<String> say) {
             if (turns.get(node) > 0) {
                 cluster.awaitReady(timeout);
             }
-            say.accept("restarting " + node.name() + (venue.file.nodes == 1 ? "; trading pauses" : ""));
-            cluster.restart(node.index());
+            restartOwn(List.of(node));
             cluster.awaitReady(timeout, List.of(node.index()));
         }
     }

@@ -28,6 +28,9 @@ final class VenueOpenCommand extends VenueJob {
 
     @Override
     int run() throws IOException {
+        if (HostNote.read(folder()).isPresent()) {
+            operator.require(readApplied());
+        }
         List<String> words =
                 new ArrayList<>(List.of("cluster", "open", "--dir=" + folder(), "--key=" + operator.file(folder())));
         if (keepsOrders) {

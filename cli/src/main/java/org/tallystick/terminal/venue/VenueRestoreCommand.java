@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.tallystick.archive.backup.Attachments;
 import org.tallystick.archive.backup.Backup;
@@ -38,7 +39,8 @@ import picocli.CommandLine.Option;
         name = "restore",
         description = {
             "Brings back a venue, or its lost shards, from the backup and the keys.",
-            "It verifies all backups first, says what is lost, and overwrites no data. If it is interrupted, repeat it."
+            "It verifies all backups first, says what is lost, and overwrites no data. If it is interrupted, repeat it.",
+            "With hosts, run it on each node's host, from the same copy of the backup."
         },
         exitCodeList = {
             "0:restored; 'tally venue up' comes next",
@@ -94,7 +96,10 @@ final class VenueRestoreCommand extends VenueJob {
         sayAll(notes);
         if (!options.isDryRun) {
             String dir = Wording.quoted(namedFolder().toString());
-            report("next: tally venue up --dir " + dir);
+            if (venue.isSpread()) {
+                report("first: run the same command on the other nodes' hosts, from the same copy of the backup");
+            }
+            report("next: tally venue up --dir " + dir + (venue.isSpread() ? "   # on each host" : ""));
             if (venue.isSharded()) {
                 report(RestorePlan.reconcileAdvice("--cluster " + dir));
             }
@@ -162,12 +167,45 @@ final class VenueRestoreCommand extends VenueJob {
         for (Map.Entry<String, String> each : values.entrySet()) {
             conf = conf.with(each.getKey(), each.getValue());
         }
-        venue = new Venue(folder, conf);
+        venue = new Venue(folder, withNewHosts(conf, new VenueFile(before).hosts));
+        venue.requireHost();
+        check(
+                venue.runsHere(PartKind.NODE),
+                venue.host
+                        + " runs no node. Restore the nodes' hosts, copy the venue's files from one of them, and run "
+                        + command("up"));
         notes.addAll(venue.file.changesSince(new VenueFile(before)));
         Path inPlace = new VenueKeys(venue).folder();
         keys = options.keys == null && Files.exists(inPlace.resolve(LocalCluster.DEVELOPMENT_KEY))
                 ? inPlace
                 : options.keys;
+    }
+
+    /** Lets the other keys follow {@code --set hosts}: each new host takes the place of the old one at its position. */
+    private ConfFile withNewHosts(ConfFile given, VenueHosts old) {
+        ConfFile conf = given;
+        List<String> hosts = List.of(conf.get(VenueHosts.KEY, "").split("\\s*,\\s*"));
+        boolean isSpread = VenueHosts.areNamed(conf);
+        for (PartKind kind : values.containsKey(VenueHosts.KEY) ? PartKind.values() : new PartKind[0]) {
+            String key = VenueHosts.keyOf(kind);
+            List<String> named = List.of(conf.get(key, VenueHosts.ALL).split("\\s*,\\s*"));
+            if (!values.containsKey(key) && old.all().containsAll(named)) {
+                conf = conf.with(
+                        key,
+                        isSpread && hosts.size() == old.all().size()
+                                ? named.stream()
+                                        .map(host -> hosts.get(old.all().indexOf(host)))
+                                        .collect(Collectors.joining(", "))
+                                : VenueHosts.ALL);
+            }
+        }
+        if (isSpread && values.containsKey(VenueHosts.KEY) && !values.containsKey(VenueFile.NODES)) {
+            conf = conf.with(VenueFile.NODES, Integer.toString(VenueHosts.nodesOf(conf)));
+        }
+        if (isSpread && conf.line(VenueFile.BOOTSTRAP_KEY) == 0 && !saved.bootstrapKeys.isEmpty()) {
+            conf = conf.with(VenueFile.BOOTSTRAP_KEY, String.join(",", saved.bootstrapKeys));
+        }
+        return conf;
     }
 
     private void checkAll(List<RestorePlan> plans) throws IOException {
@@ -182,6 +220,9 @@ final class VenueRestoreCommand extends VenueJob {
                                 + Wording.count(venue.file.shards, "shard") + ". Nothing was written");
             }
             ClusterRestore restore = new ClusterRestore(plan, venue.folder(plan.shard), venue.isSharded());
+            if (venue.isSpread()) {
+                restore.onHost(venue.spread(plan.shard), venue.runsHere(PartKind.SEAL));
+            }
             if (plans.size() > 1 && restore.holdsData()) {
                 restore.checkSameExchange();
                 notes.add("shard " + plan.shard + " has its data, and stays as it is");
@@ -215,7 +256,7 @@ final class VenueRestoreCommand extends VenueJob {
             wanted.put(SavedSettings.THREADING, venue.file.threading);
         }
         venue.nodeSettings().forEach((key, value) -> wanted.put(SavedSettings.SET + key, value));
-        if (venue.file.backup != null && !isOwnBackup(plan)) {
+        if (venue.runsHere(PartKind.BACKUP) && !isOwnBackup(plan)) {
             plan.alsoMark(venue.backup(plan.shard));
         }
         restore.check(wanted, keys);
@@ -252,7 +293,7 @@ final class VenueRestoreCommand extends VenueJob {
         for (int shard = 0; shard < venue.file.shards && Files.notExists(file); shard++) {
             Attachments.addMissing(venue.folder(shard), Map.of(Venue.BEGUN, new byte[0]));
         }
-        if (Files.notExists(file) || !values.isEmpty()) {
+        if (Files.notExists(file) || !values.isEmpty() || venue.isSpread()) {
             AtomicFile.ownerOnly(file).forced().write(venue.file.conf.text().getBytes(StandardCharsets.UTF_8));
         }
     }
@@ -263,6 +304,10 @@ final class VenueRestoreCommand extends VenueJob {
         own.createFolder();
         if (keys != null) {
             own.restoreFrom(keys);
+        }
+        if (venue.isSpread()) {
+            HostStart.cancel(venue.folder);
+            new VenueSecrets(venue).addCookieSecret();
         }
         Attachments.addMissing(
                 venue.folder,
@@ -293,7 +338,7 @@ final class VenueRestoreCommand extends VenueJob {
 
     /** The venue's backup must reach back as far as the restored one, because the nodes may not. */
     private void continueBackup(RestorePlan plan) throws IOException {
-        if (venue.file.backup == null) {
+        if (!venue.runsHere(PartKind.BACKUP)) {
             return;
         }
         boolean hasOther = hasOtherBackup(plan);
@@ -304,7 +349,8 @@ final class VenueRestoreCommand extends VenueJob {
         } else if (!hasOther) {
             BackupBranch.copy(plan.backup, venue.backup(plan.shard));
             notes.add("the backup continues in " + venue.backup(plan.shard) + ", as " + VenueFolder.FILE + " says; "
-                    + plan.backup.name() + " is not written to");
+                    + plan.backup.name()
+                    + (options.takesOver && !options.isDrill ? " gets only the mark" : " is not written to"));
         }
         if (hasOther || plan.span.logTo() < plan.backup.committed()) {
             Files.writeString(venue.folder(plan.shard).resolve(Venue.RESTORED_EARLIER), "");

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -45,10 +46,14 @@ final class VenueSetup {
     /** Returns the keys that are new, so that their parts must be restarted. */
     Set<PartKey> registerKeys() throws IOException {
         registerOperator();
+        if (venue.isSpread()) {
+            registerCopiedKeys();
+            return Set.of();
+        }
         Set<PartKey> renewed = EnumSet.noneOf(PartKey.class);
         for (PartKey key : PartKey.values()) {
             if (venue.parts.stream().noneMatch(part -> part.key() == key)) {
-                revokeAllBut(key, null);
+                revokeAllBut(key, List.of());
                 continue;
             }
             addParticipant(key);
@@ -59,9 +64,42 @@ final class VenueSetup {
         return renewed;
     }
 
+    /**
+     * On several hosts no key is created here. A key is revoked only once every host runs this file and has replaced that key,
+     * because a change goes host by host.
+     */
+    private void registerCopiedKeys() throws IOException {
+        HostNote own = HostNote.of(venue);
+        List<HostNote> notes = new ArrayList<>(new OtherHosts(venue).notes().values());
+        notes.add(own);
+        boolean doAllAgree =
+                notes.size() == venue.file.hosts.all().size() && notes.stream().allMatch(own::hasSameFile);
+        for (PartKey key : PartKey.values()) {
+            boolean isUsed = venue.allParts.stream().anyMatch(part -> part.key() == key);
+            List<JsonNode> known = OperatorDesk.where(keys, PUBLIC_KEY, own.publicKey(key));
+            if (isUsed && !OperatorDesk.where(known, STATE, "revoked").isEmpty()) {
+                throw new IllegalArgumentException(
+                        key.file(venue.folder) + " is revoked. Delete it. " + VenueSecrets.HOW_TO_CREATE);
+            }
+            if (doAllAgree) {
+                revokeAllBut(
+                        key,
+                        isUsed ? notes.stream().map(note -> note.publicKey(key)).toList() : List.of());
+            }
+            if (isUsed && !own.publicKey(key).isEmpty()) {
+                addParticipant(key);
+                registerUnlessKnown(key, known);
+            }
+        }
+    }
+
     /** As long as a bootstrap key is unregistered, a firm's admin could register it, which would end its rights. */
     private void registerOperator() throws IOException {
-        VerifyingKey key = VerifyingKey.read(venue.folder.resolve(LocalCluster.DEVELOPMENT_KEY));
+        Path file = venue.folder.resolve(LocalCluster.DEVELOPMENT_KEY);
+        if (venue.isSpread() && Files.notExists(file)) {
+            return;
+        }
+        VerifyingKey key = VerifyingKey.read(file);
         List<JsonNode> known = OperatorDesk.where(keys, PUBLIC_KEY, key.hex());
         if (OperatorDesk.where(known, STATE, "revoked").isEmpty()
                 && OperatorDesk.where(known, STATE, "live").stream().noneMatch(this::isOnAllShards)) {
@@ -115,7 +153,13 @@ final class VenueSetup {
             known = List.of();
         }
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-        revokeAllBut(key, ClientKey.read(file).publicKey().hex());
+        revokeAllBut(key, List.of(ClientKey.read(file).publicKey().hex()));
+        registerUnlessKnown(key, known);
+        return known.isEmpty();
+    }
+
+    private void registerUnlessKnown(PartKey key, List<JsonNode> known) throws IOException {
+        Path file = key.file(venue.folder);
         if (known.stream().noneMatch(row -> isOnAllShards(row) && OperatorDesk.hasRoles(row, key.roles))) {
             desk.ask(
                     "keys register",
@@ -125,14 +169,13 @@ final class VenueSetup {
                     "--roles=" + key.roles);
             say.accept("registered " + venue.folder.relativize(file) + " for " + key.participant() + ": " + key.roles);
         }
-        return known.isEmpty();
     }
 
-    private void revokeAllBut(PartKey key, String kept) throws IOException {
+    private void revokeAllBut(PartKey key, List<String> kept) throws IOException {
         for (JsonNode row :
                 OperatorDesk.where(OperatorDesk.where(keys, "participant", key.participant()), STATE, "live")) {
             if (CLIENT.equals(row.path("client").asText())
-                    && !row.path(PUBLIC_KEY).asText().equals(kept)) {
+                    && !kept.contains(row.path(PUBLIC_KEY).asText())) {
                 desk.ask("keys revoke", row.path(PUBLIC_KEY).asText());
                 say.accept("revoked the key " + row.path("fingerprint").asText() + " of " + key.participant()
                         + ", which no part uses");

@@ -4,9 +4,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.codecs.types.SiteState;
@@ -23,11 +27,11 @@ import picocli.CommandLine.Option;
         name = "status",
         description = {
             "Shows each part, its lag and free space, and the age of backup and seal.",
-            "It needs no key and no leader, and also sees the parts that systemd runs."
+            "It needs no key and no leader, and also sees the parts that systemd runs, and those of the other hosts."
         },
         exitCodeList = {
             "0:every part is up",
-            "1:a part is down, not ready, lagging or retired",
+            "1:a part is down, unknown, not ready, lagging or retired",
             "2:usage error",
             "3:no part is running"
         },
@@ -41,12 +45,18 @@ final class VenueStatusCommand extends VenueJob {
     @Override
     int run() throws IOException {
         Venue venue = readApplied();
+        CompletableFuture<Map<String, HostNote>> notes = OtherHosts.ask(new OtherHosts(venue)::notes);
         VenueWatch watch = new VenueWatch(venue);
         List<PartStatus> parts = watch.all();
-        boolean isDown = parts.stream().allMatch(each -> each.pid() == null);
+        boolean isDown = parts.stream().noneMatch(PartStatus::isRunning);
+        List<String> warnings =
+                venue.isSpread() ? hostWarnings(venue, notes.join(), watch.sealWarnings(parts)) : List.of();
         List<String> troubled = parts.stream()
                 .filter(each -> !each.isUp())
-                .map(each -> each.part().name())
+                .map(each -> PartStatus.UNKNOWN.equals(each.state())
+                        ? each.part().host()
+                        : each.part().title())
+                .distinct()
                 .toList();
         String state = isDown
                 ? PartStatus.DOWN
@@ -54,21 +64,14 @@ final class VenueStatusCommand extends VenueJob {
                         ? PartStatus.RETIRED
                         : troubled.isEmpty() ? PartStatus.UP : "degraded";
         if (isJson) {
-            report(json(venue, watch, state, parts).toString());
+            ObjectNode json = json(venue, watch, state, parts);
+            if (venue.isSpread()) {
+                warnings.forEach(json.putArray("warnings")::add);
+            }
+            report(json.toString());
         } else {
-            TextTable table =
-                    new TextTable("part", "state", "pid", "address", "events behind", "lag", "age", "free", "note");
-            parts.forEach(each -> table.row(
-                    each.part().name(),
-                    each.state(),
-                    Objects.toString(each.pid(), "-"),
-                    Objects.toString(Part.text(each.part().address()), "-"),
-                    Objects.requireNonNullElse(each.lagEvents(), -1L),
-                    time(each.lagSeconds()),
-                    time(each.ageSeconds()),
-                    size(each.freeBytes()),
-                    Objects.toString(each.note(), "")));
-            sayAll(table.lines("part", "state", "address", "note"));
+            sayAll(table(venue, parts));
+            sayAll(warnings);
             for (int shard = 0; shard < venue.file.shards; shard++) {
                 String name = venue.isSharded() ? "shard " + shard + " " : "";
                 watch.cluster(shard).flatMap(ClockStatus::line).ifPresent(line -> say("%s%s", name, line));
@@ -93,6 +96,48 @@ final class VenueStatusCommand extends VenueJob {
         return isDown ? NOTHING_RUNS : troubled.isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
     }
 
+    private static List<String> table(Venue venue, List<PartStatus> parts) {
+        int first = venue.isSpread() ? 0 : 1;
+        TextTable table = new TextTable(
+                Stream.of("host", "part", "state", "pid", "address", "events behind", "lag", "age", "free", "note")
+                        .skip(first)
+                        .toArray(String[]::new));
+        parts.stream()
+                .sorted(Comparator.comparingInt(each -> venue.isSpread()
+                        ? venue.file.hosts.all().indexOf(each.part().host())
+                        : 0))
+                .forEach(each -> table.row(Stream.of(
+                                each.part().host(),
+                                each.part().name(),
+                                each.state(),
+                                Objects.toString(each.pid(), "-"),
+                                Objects.toString(each.part().reachedAt(), "-"),
+                                Objects.requireNonNullElse(each.lagEvents(), -1L),
+                                time(each.lagSeconds()),
+                                time(each.ageSeconds()),
+                                size(each.freeBytes()),
+                                Objects.toString(each.note(), ""))
+                        .skip(first)
+                        .toArray()));
+        return table.lines("host", "part", "state", "address", "note");
+    }
+
+    private static List<String> hostWarnings(Venue venue, Map<String, HostNote> notes, List<String> ofSeal)
+            throws IOException {
+        List<String> warnings = new ArrayList<>(ofSeal);
+        HostNote own = HostNote.of(venue);
+        notes.forEach((host, theirs) -> {
+            if (!own.hasSameFile(theirs)) {
+                warnings.add(host + " runs another venue file: " + own.differenceTo(theirs));
+            }
+            own.keysUnlike(theirs).forEach(file -> warnings.add(host + " has another " + file));
+        });
+        if (!HostStart.inBackground(venue.folder).isEmpty()) {
+            warnings.add("this host's parts start once the exchange has a leader, and knows their keys");
+        }
+        return warnings;
+    }
+
     private static ObjectNode json(Venue venue, VenueWatch watch, String state, List<PartStatus> parts) {
         ObjectNode all =
                 JsonNodeFactory.instance.objectNode().put("state", state).put("directory", venue.folder.toString());
@@ -106,23 +151,24 @@ final class VenueStatusCommand extends VenueJob {
                     .put("shard", part.shard() == Part.ALL_SHARDS ? null : part.shard())
                     .put("state", each.state())
                     .put("pid", each.pid())
-                    .put("address", Part.text(part.address()))
+                    .put("address", part.reachedAt())
                     .put("lagEvents", each.lagEvents())
                     .put("lagSeconds", each.lagSeconds())
                     .put("ageSeconds", each.ageSeconds())
                     .put("freeBytes", each.freeBytes())
                     .put("certificateExpiry", Objects.toString(each.certificateExpiry(), null))
                     .put("note", each.note())
-                    .put("metrics", venue.file.probeHost() + ":" + part.metricsPort())
+                    .put("metrics", venue.probe(part).host() + ":" + part.metricsPort())
                     .put("log", part.log().toString());
+            if (venue.isSpread()) {
+                row.put("host", part.host());
+            }
             if (part.isNode()) {
-                watch.cluster(part.shard())
-                        .map(cluster -> cluster.nodes().get(part.index()))
-                        .ifPresent(node -> {
-                            ClockStatus.put(row, node.clocks());
-                            SiteStatus.put(row, node.site());
-                            CatchUpStatus.put(row, node);
-                        });
+                watch.node(part).ifPresent(node -> {
+                    ClockStatus.put(row, node.clocks());
+                    SiteStatus.put(row, node.site());
+                    CatchUpStatus.put(row, node);
+                });
             }
         }
         return all;

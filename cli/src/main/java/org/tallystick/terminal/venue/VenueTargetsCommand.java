@@ -38,12 +38,16 @@ final class VenueTargetsCommand extends VenueJob {
                 host == null || host.matches(VenueFile.HOST),
                 "--host " + host + ": expected a name or an address, without a port");
         Venue venue = readApplied();
-        String reached = host == null ? ownHost(venue.file) : host;
+        check(host == null || !venue.isSpread(), "--host: the venue file names its hosts");
+        String reached = host != null || venue.isSpread() ? host : ownHost(venue.file);
         ArrayNode groups = JsonNodeFactory.instance.arrayNode();
-        for (Part part : venue.parts) {
+        for (Part part : venue.allParts) {
             ObjectNode group = groups.addObject();
-            group.putArray("targets").add(reached + ":" + part.metricsPort());
+            group.putArray("targets").add((venue.isSpread() ? part.host() : reached) + ":" + part.metricsPort());
             ObjectNode labels = group.putObject("labels").put("exchange", name).put("part", part.name());
+            if (venue.isSpread()) {
+                labels.put("host", part.host());
+            }
             if (venue.isSharded() && part.shard() != Part.ALL_SHARDS) {
                 labels.put("shard", Integer.toString(part.shard()));
             }

@@ -22,7 +22,8 @@ import picocli.CommandLine.Option;
             "Prints systemd units that run the venue.",
             "There is a service for each part, and a target for all. Before you start them, run 'venue up' and 'venue down'",
             "once, to create the nodes' settings and the keys. The services are sandboxed, have a watchdog, and run as the",
-            "venue's owner. If that is root, they run as the user tallystick, and this command says how to create it."
+            "venue's owner. If that is root, they run as the user tallystick, and this command says how to create it.",
+            "With several hosts, run it on each: it prints that host's units."
         },
         exitCodeList = {"0:done", "1:a file cannot be written", "2:usage error, or the venue file is wrong"},
         footer = {"  tally venue units", "  tally venue units --dir /var/lib/tallystick --to /etc/systemd/system"})
@@ -113,6 +114,7 @@ final class VenueUnitsCommand extends VenueJob {
     int run() throws IOException {
         check(name.matches("\\w[\\w-]{0,63}"), "--name " + name + ": expected letters, digits, - and _");
         Venue venue = read();
+        venue.requireHost();
         checkPrintable(launcher.toAbsolutePath().toString());
         VenueChecks checks = new VenueChecks(venue);
         checks.checkFile(commands());
@@ -168,7 +170,9 @@ final class VenueUnitsCommand extends VenueJob {
         } else {
             flags.addAll(part.jvmFlags(venue.file.heap(part.kind())));
             // A private /tmp is emptied at each start, and every new name of a session stays in the exchange.
-            flags.add("-Dtally.sessions=" + venue.folder);
+            // A copy of the directory must not give another host the same names.
+            flags.add("-Dtally.sessions="
+                    + (venue.isSpread() ? venue.folder.resolve("host-" + venue.host) : venue.folder));
             environment.add("Environment=" + quoted(SecretsFile.VARIABLE + "=" + venue.folder.resolve(Venue.SECRETS)));
         }
         if (System.getenv("JAVA_HOME") != null) {

@@ -12,6 +12,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -25,6 +26,7 @@ import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.DetachedJvm;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.Waiting;
+import org.tallystick.node.storage.RestorePoint;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
@@ -37,16 +39,22 @@ import picocli.CommandLine.Option;
         description = {
             "Starts all that the venue file names, and waits until it is ready.",
             "It creates each part's participant and key. Repeat it after a crash, a reboot or an edit: it starts what is",
-            "missing, stops what was removed, and restarts what changed, one by one. The parts outlive this command."
+            "missing, stops what was removed, and restarts what changed, one by one. The parts outlive this command.",
+            "Of several hosts, it starts this one. If the exchange still lacks other hosts, the start continues in the background."
         },
         exitCodeList = {
-            "0:every part is ready",
-            "1:a part is not, and the end of its log is shown; or another site has taken over",
-            "2:the file is wrong, or a port is taken; nothing was changed"
+            "0:every part is ready, or this host waits for the others",
+            "1:a part is not, and the end of its log is shown; another site has taken over; or a restart would lose the majority",
+            "2:the file is wrong or unlike another host's, or a port is taken; nothing was changed"
         },
         footer = {"  tally venue up", "  tally venue up --restart http"})
 final class VenueUpCommand extends VenueJob {
     private static final int LOG_LINES = 10;
+    private static final int SETUP_ATTEMPTS = 3;
+
+    /** At a venue's first start, each host leaves the setup to the one before it in the list for this long. */
+    private static final Duration SETUP_TURN = Duration.ofSeconds(20);
+
     private static final long PROBE_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     @Option(
@@ -62,24 +70,39 @@ final class VenueUpCommand extends VenueJob {
             description = "How long to wait at each step; default: ${DEFAULT-VALUE}.")
     private int timeout = 120;
 
+    @Option(
+            names = "--force",
+            description =
+                    "With hosts: restart a node although trading pauses, apply a file or key that differs from another"
+                            + " host's, and start a restored node without the others.")
+    private boolean isForced;
+
+    @Option(names = HostStart.OPTION, hidden = true)
+    private boolean awaitsHosts;
+
     @Mixin
     private OperatorKeyOption operator;
 
     private final List<String> failures = new ArrayList<>();
     private Venue venue;
+    private boolean hasNewShards;
 
     @Override
     int run() throws IOException {
         check(timeout > 0, "--timeout " + timeout + ": expected 1 or more");
         try (OperatorDesk desk = operator.desk(commands(), folder())) {
-            checkBeforeFirstLock();
+            if (awaitsHosts) {
+                awaitHosts();
+            } else {
+                checkBeforeFirstLock();
+            }
             return locked(() -> {
-                int exitCode = apply(desk);
+                int exitCode = awaitsHosts ? startParts(desk) : apply(desk);
                 VenueKeys keys = new VenueKeys(venue);
                 if (exitCode == ExitCodes.DONE && !Waiting.until(Duration.ofSeconds(timeout), keys::hasSealKeys)) {
                     warn(keys.folder() + " lacks the key of a seal that has not signed yet: repeat " + command("up"));
                 }
-                if (keys.collect()) {
+                if (hasOperatorKey() && keys.collect()) {
                     report("Copy " + keys.folder()
                             + " to a safe place: with it and the backup, the venue can be restored.");
                 }
@@ -102,13 +125,24 @@ final class VenueUpCommand extends VenueJob {
         }
     }
 
-    private void readAndCheck() throws IOException {
+    /** Returns the warnings. */
+    private List<String> readAndCheck() throws IOException {
         venue = read();
+        venue.requireHost();
         chosen(venue, restarts);
         VenueChecks checks = new VenueChecks(venue);
         checks.checkFile(commands());
         checks.checkPortsFree(running());
-        checks.checkRecordExists();
+        List<String> warnings = new ArrayList<>(checks.warnings());
+        if (venue.isSpread()) {
+            OtherHosts others = new OtherHosts(venue);
+            Map<String, HostNote> notes = others.notes();
+            warnings.addAll(isForced ? List.of() : others.checkFiles(HostNote.of(venue), notes));
+            others.checkRecordExists(notes);
+        } else {
+            checks.checkRecordExists();
+        }
+        return warnings;
     }
 
     private List<PartProcess> running() throws IOException {
@@ -116,37 +150,107 @@ final class VenueUpCommand extends VenueJob {
     }
 
     private int apply(OperatorDesk desk) throws IOException {
-        readAndCheck();
-        new VenueChecks(venue).warnings().forEach(this::warn);
-        boolean hasNewShards = ShardFile.in(venue.folder)
+        readAndCheck().forEach(this::warn);
+        hasNewShards = ShardFile.in(venue.folder)
                 .filter(known -> known.entries().size() < venue.file.shards)
                 .isPresent();
         new VenueKeys(venue).createFolder();
-        VenueNodes nodes = new VenueNodes(venue, Duration.ofSeconds(timeout), this::report);
+        VenueNodes nodes = nodes();
+        List<Part> dueNodes = nodes.due(chosen(venue, restarts), running());
+        if (venue.isSpread() && !isForced) {
+            new OtherHosts(venue).takeTurn(dueNodes, Duration.ofSeconds(timeout), this::report);
+        }
         VenueFile before = readApplied().file;
         nodes.prepare();
         venue.file.changesSince(before).forEach(this::report);
         AtomicFile.ownerOnly(venue.folder.resolve(Venue.APPLIED))
                 .forced()
                 .write(venue.file.conf.text().getBytes(StandardCharsets.UTF_8));
-        if (running().stream().anyMatch(PartProcess::isUnit)) {
+        boolean hasUnits = running().stream().anyMatch(PartProcess::isUnit);
+        if (venue.isSpread()) {
+            HostStart.cancel(venue.folder);
+            HostNote.of(venue).restarting(!dueNodes.isEmpty() && !hasUnits).write(venue);
+        }
+        if (hasUnits) {
             return leaveToSystemd(nodes, desk);
         }
-        List<PartProcess> running = running();
-        List<Part> due = new ArrayList<>(chosen(venue, restarts));
+        if (venue.isSpread()) {
+            return startHost(dueNodes, desk);
+        }
         List<Part> started = nodes.startMissing();
-        nodes.restart(venue.parts(PartKind.NODE).stream()
-                .filter(node -> !started.contains(node) && (due.contains(node) || !nodes.isCurrent(node, running)))
-                .toList());
+        nodes.restart(dueNodes.stream().filter(node -> !started.contains(node)).toList());
         failures.addAll(nodes.await());
+        return startParts(desk);
+    }
+
+    private VenueNodes nodes() {
+        return new VenueNodes(venue, Duration.ofSeconds(timeout), this::report);
+    }
+
+    private int startHost(List<Part> dueNodes, OperatorDesk desk) throws IOException {
+        if (isForced) {
+            venue.parts(PartKind.NODE)
+                    .forEach(node -> RestorePoint.advance(venue.nodeFolder(node), RestorePoint.Stage.UNCHECKED));
+        }
+        HostStart start = new HostStart(venue);
+        Optional<String> obstacle;
+        try {
+            nodes().restartOwn(dueNodes);
+            nodes().startMissing();
+            obstacle = start.awaitClusters(Duration.ofSeconds(timeout));
+        } finally {
+            HostNote.of(venue).write(venue);
+        }
+        if (obstacle.isEmpty() && !hasOperatorKey() && !Waiting.until(SETUP_TURN, start::areKeysRegistered)) {
+            obstacle = Optional.of("no host with the operator's key has registered the keys of these parts");
+        }
+        if (obstacle.isEmpty()) {
+            return startParts(desk);
+        }
+        List<String> options = new ArrayList<>(List.of("--timeout=" + timeout));
+        restarts.forEach(name -> options.add("--restart=" + name));
+        if (hasOperatorKey()) {
+            options.add("--key=" + operator.file(venue.folder).toAbsolutePath());
+        }
+        Path log = start.continueInBackground(commands().mainClass(), options);
+        say("%s waits for the other hosts: %s.", venue.host, obstacle.get());
+        say("Run %s there. This host's other parts then start by themselves; see %s.", command("up"), log);
+        return ExitCodes.DONE;
+    }
+
+    private boolean hasOperatorKey() {
+        return !venue.isSpread() || Files.exists(operator.file(venue.folder));
+    }
+
+    /** In the background, and without the lock. The file may be edited meanwhile, so this takes the applied one. */
+    private void awaitHosts() throws IOException {
+        venue = readApplied();
+        HostStart start = new HostStart(venue);
+        while (!start.look() || !hasOperatorKey() && !start.areKeysRegistered()) {
+            LockSupport.parkNanos(5 * PROBE_PAUSE_NS);
+        }
+    }
+
+    /** Starts all but the nodes, which are ready. */
+    private int startParts(OperatorDesk desk) throws IOException {
+        boolean isFirstStart = !venue.hasBegun(0);
+        List<Part> due = new ArrayList<>(chosen(venue, restarts));
         for (int shard = 0; shard < venue.file.shards; shard++) {
             Files.writeString(venue.folder(shard).resolve(Venue.BEGUN), "");
         }
-        if (nodes.isRetired(this::warn)) {
+        if (nodes().isRetired(this::warn)) {
             warn(adviceOn(SiteState.RETIRED));
             return ExitCodes.FAILED;
         }
-        PartProcess.stop(running.stream().filter(this::isRemoved).toList(), this::report);
+        PartProcess.stop(running().stream().filter(this::isRemoved).toList(), this::report);
+        if (venue.isSpread()) {
+            HostNote.of(venue).write(venue);
+        }
+        if (venue.isSpread() && isFirstStart) {
+            Waiting.until(
+                    SETUP_TURN.multipliedBy(venue.file.hosts.all().indexOf(venue.host)),
+                    new HostStart(venue)::areKeysRegistered);
+        }
         due.addAll(setUp(desk));
         continueBackups();
         startServers(due);
@@ -159,9 +263,14 @@ final class VenueUpCommand extends VenueJob {
             warn("the other parts keep running. Fix the cause, and repeat " + command("up"));
             return ExitCodes.FAILED;
         }
-        say("The venue is up: %s ready. Keys are required.", Wording.count(venue.parts.size(), "part"));
+        say(
+                "%s is up: %s ready. Keys are required.",
+                venue.isSpread() ? venue.host : "The venue", Wording.count(venue.parts.size(), "part"));
         venue.parts.stream().filter(Part::isGateway).forEach(part -> say("  %-8s %s", part.name(), Venue.url(part)));
-        venue.developmentCertificate().ifPresent(file -> say("Binary clients must trust %s, as with --tls-ca.", file));
+        venue.ownCertificate()
+                .ifPresent(file -> say(
+                        "%s must trust %s, as with --tls-ca.",
+                        VenueSecrets.usesSelfSigned(venue) ? "Clients" : "Binary clients", file));
         for (int shard = 0; shard < venue.file.shards; shard++) {
             if (venue.cluster(shard).filter(LocalCluster::holdsMoney).isPresent()) {
                 warn(TransferAudit.holdOf(shard));
@@ -196,11 +305,9 @@ final class VenueUpCommand extends VenueJob {
     /** Returns the parts that have a new key. */
     private List<Part> setUp(OperatorDesk desk) throws IOException {
         try (desk) {
-            VenueSetup setup = new VenueSetup(venue, desk, this::report);
-            Set<PartKey> renewed = setup.registerKeys();
-            setup.addInstruments();
+            Set<PartKey> renewed = hasOperatorKey() ? setUp(desk, venue.isSpread() ? SETUP_ATTEMPTS : 1) : Set.of();
             return venue.parts.stream()
-                    .filter(part -> renewed.contains(part.key()))
+                    .filter(part -> part.key() != null && renewed.contains(part.key()))
                     .toList();
         } catch (IllegalArgumentException | IllegalStateException e) {
             String failure = "cannot set up the venue's keys and instruments: " + e.getMessage();
@@ -212,6 +319,21 @@ final class VenueUpCommand extends VenueJob {
             // After a crash, the parts must come back even if the operator's key is not at hand.
             failures.add(failure);
             return List.of();
+        }
+    }
+
+    /** An attempt can fail because another host takes the same step. */
+    private Set<PartKey> setUp(OperatorDesk desk, int attempts) throws IOException {
+        try {
+            VenueSetup setup = new VenueSetup(venue, desk, this::report);
+            Set<PartKey> renewed = setup.registerKeys();
+            setup.addInstruments();
+            return renewed;
+        } catch (IllegalStateException e) {
+            if (attempts == 1) {
+                throw e;
+            }
+            return setUp(desk, attempts - 1);
         }
     }
 
@@ -304,7 +426,7 @@ final class VenueUpCommand extends VenueJob {
         Set<PartKind> failed = EnumSet.noneOf(PartKind.class);
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeout);
         parts.forEach((part, isRunning) -> {
-            PartProbe probe = new PartProbe(venue.file.probeHost(), part.metricsPort());
+            PartProbe probe = venue.probe(part);
             String why = probe.obstacle();
             while (why != null && isRunning.getAsBoolean() && System.nanoTime() - deadlineNs < 0) {
                 LockSupport.parkNanos(PROBE_PAUSE_NS);

@@ -1,16 +1,17 @@
 package org.tallystick.terminal.venue;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -19,7 +20,6 @@ import java.util.stream.Stream;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.store.RowStore;
-import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.gateway.common.DiskSpace;
 import org.tallystick.node.Member;
@@ -45,20 +45,31 @@ final class VenueWatch {
 
     VenueWatch(Venue venue) throws IOException {
         this.venue = venue;
-        site = venue.siteState();
         running = PartProcess.all(venue.folder);
-        clusters = IntStream.range(0, venue.file.shards)
-                .mapToObj(shard -> venue.cluster(shard).map(LocalCluster::status))
-                .toList();
+        if (venue.isSpread()) {
+            List<RemoteCluster> remote = IntStream.range(0, venue.file.shards)
+                    .mapToObj(venue::remote)
+                    .toList();
+            clusters = remote.stream().map(each -> OtherHosts.ask(each::look)).toList().stream()
+                    .map(answer -> Optional.of(answer.join()))
+                    .toList();
+            site = remote.stream()
+                    .map(RemoteCluster::siteState)
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
+        } else {
+            site = venue.siteState();
+            clusters = IntStream.range(0, venue.file.shards)
+                    .mapToObj(shard -> venue.cluster(shard).map(LocalCluster::status))
+                    .toList();
+        }
     }
 
     /** Asks all at once, so that parts which hang cost one timeout together. */
     List<PartStatus> all() {
-        List<CompletableFuture<PartStatus>> answers = venue.parts.stream()
-                .map(part ->
-                        CompletableFuture.supplyAsync(() -> of(part), task -> new Thread(task, "venue-status").start()))
+        return venue.allParts.stream().map(part -> OtherHosts.ask(() -> of(part))).toList().stream()
+                .map(CompletableFuture::join)
                 .toList();
-        return answers.stream().map(CompletableFuture::join).toList();
     }
 
     Optional<ClusterStatus> cluster(int shard) {
@@ -66,17 +77,27 @@ final class VenueWatch {
     }
 
     PartStatus of(Part part) {
+        boolean isHere = venue.parts.contains(part);
+        String absence = isHere ? null : venue.probe(part).absence();
+        if (absence != null) {
+            String note = PartStatus.UNKNOWN.equals(absence) ? part.host() + " does not answer" : null;
+            return new PartStatus(part, absence, null, null, null, null, null, null, note);
+        }
         if (part.isNode()) {
-            return ofNode(part);
+            return ofNode(part, isHere);
         }
         PartProcess process = running.stream()
-                .filter(each -> each.name().equals(part.name()))
+                .filter(each -> isHere && each.name().equals(part.name()))
                 .findFirst()
                 .orElse(null);
-        if (process == null) {
-            return down(part);
-        }
-        PartProbe probe = new PartProbe(venue.file.probeHost(), process.ports().get(0));
+        return isHere && process == null ? down(part) : ofServer(part, process);
+    }
+
+    /** The process is null on another host. */
+    private PartStatus ofServer(Part part, PartProcess process) {
+        boolean isHere = process != null;
+        PartProbe probe =
+                isHere ? new PartProbe(venue.probe(part).host(), process.ports().get(0)) : venue.probe(part);
         Map<String, Double> metrics = probe.metrics();
         String obstacle = metrics.isEmpty() ? "it does not answer" : probe.obstacle();
         if (obstacle == null
@@ -84,11 +105,8 @@ final class VenueWatch {
                         .anyMatch(each -> each.getKey().startsWith("relay_route_stuck") && each.getValue() > 0)) {
             obstacle = "a route is stuck; see 'tally shards transfers'";
         }
-        List<Integer> leaderless = shardsOf(part)
-                .filter(shard ->
-                        clusters.get(shard).flatMap(ClusterStatus::leader).isEmpty())
-                .boxed()
-                .toList();
+        List<Integer> leaderless =
+                shardsOf(part).filter(shard -> !hasLeader(shard)).boxed().toList();
         String outage = leaderless.isEmpty()
                 ? null
                 : venue.isSharded()
@@ -105,7 +123,7 @@ final class VenueWatch {
         List<String> notes = new ArrayList<>(Arrays.asList(obstacle, outage));
         notes.addAll(metrics.isEmpty() ? List.of() : probe.warnings());
         notes.add(heapWarning(part));
-        notes.add(process.isCurrent(venue, part) ? null : "runs with old settings");
+        notes.add(!isHere || process.isCurrent(venue, part) ? null : "runs with old settings");
         Double expiry = metrics.get(part.kind().server + "_certificate_expiry_timestamp_seconds");
         Double free = metrics.get("disk_free_bytes");
         String name =
@@ -119,18 +137,37 @@ final class VenueWatch {
         if (checked > 0) {
             lag = secondsSince(checked);
         }
-        Double age = age(part);
+        Double age = isHere ? age(part) : reportedAge(metrics);
+        String healthy = metrics.getOrDefault("export_standby", 0.0) > 0 ? PartStatus.STANDBY : PartStatus.UP;
         boolean isLagging = lag != null && lag > part.kind().maxLagSeconds || age != null && age > MAX_AGE_SECONDS;
         return new PartStatus(
                 part,
-                obstacle == null ? isLagging ? PartStatus.LAGGING : PartStatus.UP : PartStatus.NOT_READY,
-                process.handle().pid(),
+                obstacle == null ? isLagging ? PartStatus.LAGGING : healthy : PartStatus.NOT_READY,
+                isHere ? Long.valueOf(process.handle().pid()) : null,
                 lagEvents(part, metrics),
                 lag,
                 age,
-                free == null ? freeBytes(disk(part)) : Long.valueOf(free.longValue()),
+                free == null ? isHere ? freeBytes(disk(part)) : null : Long.valueOf(free.longValue()),
                 expiry == null ? null : Instant.ofEpochSecond(expiry.longValue()),
                 note(notes.stream()));
+    }
+
+    /** A host without a key sees only that members take part, and not which one leads. */
+    private boolean hasLeader(int shard) {
+        return clusters.get(shard)
+                .filter(cluster ->
+                        cluster.leader().isPresent() || cluster.nodes().stream().anyMatch(this::isUpWithoutDetails))
+                .isPresent();
+    }
+
+    private boolean isUpWithoutDetails(NodeStatus node) {
+        return venue.isSpread() && node.state() == NodeStatus.State.UP && node.role() == NodeStatus.Role.NONE;
+    }
+
+    private static Double reportedAge(Map<String, Double> metrics) {
+        double time = metrics.getOrDefault(
+                "backup_record_timestamp_seconds", metrics.getOrDefault("seal_checkpoint_timestamp_seconds", 0.0));
+        return time > 0 ? Double.valueOf(secondsSince(time)) : null;
     }
 
     /** Null if the part's heap holds the capacity limits of its shards, as far as their leaders report them. */
@@ -159,26 +196,9 @@ final class VenueWatch {
         List<Member> leader = clusters.get(shard).flatMap(ClusterStatus::leader).stream()
                 .map(node -> venue.members(shard).get(node.id()))
                 .toList();
-        RemoteCluster asked = new RemoteCluster(leader, viewKey());
+        RemoteCluster asked = new RemoteCluster(leader, venue.viewKey(shard));
         asked.look();
         return asked;
-    }
-
-    /** A key with the role view; null if this user can read none. */
-    private SigningKey viewKey() {
-        try {
-            return venue.parts.stream()
-                    .filter(part -> part.kind() != PartKind.RELAY)
-                    .flatMap(part -> part.values("--key"))
-                    .map(venue.folder::resolve)
-                    .filter(Files::isReadable)
-                    .findFirst()
-                    .map(SigningKey::read)
-                    .orElse(null);
-        } catch (IllegalArgumentException | IllegalStateException | UncheckedIOException e) {
-            // The key's own part reports the damage.
-            return null;
-        }
     }
 
     private static String note(Stream<String> notes) {
@@ -224,7 +244,7 @@ final class VenueWatch {
                 null,
                 note(Stream.of(
                         unwritable == null ? disk.shortage() : unwritable,
-                        running.isEmpty()
+                        running.isEmpty() && !venue.isSpread()
                                 ? null
                                 : part.lastLines(1).stream()
                                         .map(line -> venue.folder.relativize(part.log()) + " ends with: " + line)
@@ -232,24 +252,38 @@ final class VenueWatch {
                                         .orElse(null))));
     }
 
-    private PartStatus ofNode(Part part) {
-        ClusterStatus cluster = clusters.get(part.shard()).orElse(null);
-        NodeStatus node = cluster == null ? null : cluster.nodes().get(part.index());
-        if (node == null || !node.isRunning()) {
+    /** What is known of a node. A process of this machine shows more than a member that does not answer. */
+    Optional<NodeStatus> node(Part part) {
+        Optional<NodeStatus> asked = clusters.get(part.shard())
+                .filter(cluster -> part.index() < cluster.nodes().size())
+                .map(cluster -> cluster.nodes().get(part.index()));
+        return venue.parts.contains(part)
+                        && asked.filter(node -> node.state() != NodeStatus.State.UNREACHABLE)
+                                .isEmpty()
+                ? venue.cluster(part.shard())
+                        .filter(cluster -> part.index() < cluster.nodes().size())
+                        .map(cluster -> cluster.glanceAt(part.index()))
+                : asked;
+    }
+
+    private PartStatus ofNode(Part part, boolean isHere) {
+        NodeStatus node = node(part).orElse(null);
+        if (node == null || isHere && !node.isRunning()) {
             return down(part);
         }
-        String obstacle = cluster.takesPart(node.id())
-                ? new PartProbe(venue.file.probeHost(), part.metricsPort()).obstacle()
+        ClusterStatus cluster = clusters.get(part.shard()).orElseThrow();
+        String obstacle = node.id() < cluster.nodes().size() && cluster.takesPart(node.id()) || isUpWithoutDetails(node)
+                ? venue.probe(part).obstacle()
                 : node.state() == NodeStatus.State.UP ? "it has no leader" : Wording.word(node.state());
         String state = site == SiteState.RETIRED ? PartStatus.RETIRED : PartStatus.UP;
         return new PartStatus(
                 part,
                 obstacle == null ? node.isDamaged() ? PartStatus.DAMAGED : state : PartStatus.NOT_READY,
-                node.pid(),
+                node.isRunning() ? Long.valueOf(node.pid()) : null,
                 behind(part.shard(), node.market().lastSeq()),
                 null,
                 null,
-                freeBytes(disk(part)),
+                isHere ? freeBytes(disk(part)) : reportedFreeBytes(part),
                 null,
                 note(Stream.of(
                         obstacle == null ? Wording.word(node.role()) : obstacle,
@@ -257,9 +291,35 @@ final class VenueWatch {
                         obstacle == null && node.isLeading() ? stalePrices(part) : null)));
     }
 
+    private Long reportedFreeBytes(Part node) {
+        return venue.probe(node).metrics().entrySet().stream()
+                .filter(each -> each.getKey().startsWith("disk_free_bytes"))
+                .map(each -> each.getValue().longValue())
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** A line for each shard whose sealers do not all sign under one origin, and so not one tree. */
+    List<String> sealWarnings(List<PartStatus> parts) {
+        return IntStream.range(0, venue.file.shards)
+                .mapToObj(shard -> parts.stream()
+                        .filter(each -> each.isUp()
+                                && each.part().kind() == PartKind.SEAL
+                                && each.part().shard() == shard)
+                        .flatMap(each -> venue.probe(each.part()).origin().stream()
+                                .map(origin -> Map.entry(origin, each.part().title())))
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, Map.Entry::getValue, (one, other) -> one, TreeMap::new)))
+                .filter(origins -> origins.size() > 1)
+                .map(origins -> origins.entrySet().stream()
+                        .map(each -> each.getValue() + " signs as " + each.getKey())
+                        .collect(Collectors.joining(", and ", "", ". Give all sealers one seal's directory and key")))
+                .toList();
+    }
+
     /** A price feed is no part of the venue, so only the leader shows that it has stopped. */
     private String stalePrices(Part leader) {
-        long stale = new PartProbe(venue.file.probeHost(), leader.metricsPort())
+        long stale = venue.probe(leader)
                 .metrics()
                 .getOrDefault("derivatives_stale{member=\"" + leader.index() + "\"}", 0.0)
                 .longValue();

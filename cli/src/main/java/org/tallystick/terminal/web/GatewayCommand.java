@@ -15,6 +15,7 @@ import javax.net.ssl.SSLContext;
 import org.agrona.IoUtil;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.store.RowStore;
+import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.Shard;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.embedded.RemoteShards;
@@ -160,6 +161,9 @@ public final class GatewayCommand extends TallyCommand {
     private Path seal;
 
     @Mixin
+    private SealerOptions sealers;
+
+    @Mixin
     private PurgedEventsOption backup;
 
     @Option(
@@ -210,9 +214,12 @@ public final class GatewayCommand extends TallyCommand {
         check(
                 restoredAtNs >= 0 && restoredAt.isBefore(Instant.now()),
                 "--restored-at " + restoredAt + ": expected a time between 1970 and now");
-        try (MetricsPages open = pages.needs(recorded == null ? server.folder(connection) : data)
-                .shows(certificate)
-                .open()) {
+        SealerOptions copies = sealers;
+        pages.warning(copies::warning);
+        try (copies;
+                MetricsPages open = pages.needs(recorded == null ? server.folder(connection) : data)
+                        .shows(certificate)
+                        .open()) {
             if (open.isGiven()) {
                 say("Metrics       %s", open.url());
             }
@@ -231,6 +238,7 @@ public final class GatewayCommand extends TallyCommand {
     /** Rejects wrong options without starting anything. The TLS context is that of the key store, or null. */
     public void checkOptions(SSLContext context) {
         tls = context;
+        sealers.checkOptions(seal == null && recorded == null);
         builder();
     }
 
@@ -287,7 +295,7 @@ public final class GatewayCommand extends TallyCommand {
                 ? seal.resolve("shard-" + shard.number())
                 : cluster == null ? null : cluster.resolve(SealFolder.NAME);
         return withOptions(GatewayConfig.of(shard.exchange(), connection.participant(shard.exchange()), folder)
-                .seal(ownSeal)
+                .seal(orCopy(shard.exchange(), ownSeal))
                 .backup(backup.folder(cluster, shard.number())));
     }
 
@@ -309,10 +317,15 @@ public final class GatewayCommand extends TallyCommand {
         return serve(
                 gateway,
                 GatewayConfig.of(exchange, principal, server.folder(connection))
-                        .seal(sealFolder())
+                        .seal(orCopy(exchange, sealFolder()))
                         .backup(backup.folder(connection.folder(), exchange.shard())),
                 "with a key file, or with a token from: tally gateway token new PARTICIPANT"
                         + (data != null ? " --data " + data : " --cluster " + connection.folder()));
+    }
+
+    private Path orCopy(ExchangeEndpoint exchange, Path local) {
+        Path copy = sealers.mirror(exchange, server.folder(connection), this::log);
+        return copy == null ? local : copy;
     }
 
     private Path sealFolder() {

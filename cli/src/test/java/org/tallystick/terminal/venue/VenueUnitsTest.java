@@ -161,7 +161,7 @@ final class VenueUnitsTest {
     @CsvSource({"HTTP,gateway,4g", "HTTP,gateway,1g", "FIX,fix,3g", "BINARY,binary,2g"})
     void shouldSizeTheGenerationsOfAGatewayAsTheLauncherDoes(PartKind kind, String command, String heap)
             throws IOException {
-        Part gateway = new Part("gateway", kind, 0, 0, null, null, null, List.of(), null);
+        Part gateway = new Part("gateway", null, kind, 0, 0, null, null, null, List.of(), null);
         Map<String, String> started = LauncherFlags.effective(gateway.jvmFlags(heap));
         Map<String, String> launched = LauncherFlags.of(dir, "-Xmx" + heap, command);
         started.remove("-Xms", "-Xms32m");

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -44,6 +46,10 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
 
     private final List<Member> members;
     private final List<String> feeds;
+
+    /** The member that readers try first. */
+    private final int nearest;
+
     private final ClientKey key;
     private final Duration timeout;
     private final Threading threading;
@@ -60,6 +66,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     private RemoteExchange(Builder from) {
         members = from.members;
         feeds = from.feeds;
+        nearest = from.nearest;
         key = from.keyFile == null ? from.key : ClientKey.read(from.keyFile);
         timeout = from.timeout;
         threading = from.threading;
@@ -95,6 +102,9 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
             throw new IllegalStateException(
                     e.getMessage() + (e.getCause() == null ? "; start one with " + start : ""), e);
         }
+        if (cluster.isSpread()) {
+            return at(cluster);
+        }
         long running =
                 cluster.glance().nodes().stream().filter(NodeStatus::isRunning).count();
         int all = cluster.nodes().size();
@@ -116,6 +126,10 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         Path file = cluster.folder().resolve(LocalCluster.DEVELOPMENT_KEY);
         builder.keyFile = Files.isReadable(file) ? file : null;
         ShardFile.numberOf(cluster.folder()).ifPresent(builder::shard);
+        if (cluster.isSpread() && !cluster.nodesHere().isEmpty()) {
+            builder.nearest = cluster.nodesHere().get(0).id();
+            builder.feeds = rotated(builder.feeds, builder.nearest);
+        }
         return builder;
     }
 
@@ -219,7 +233,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         if (gateways != null) {
             return gateways.eventStreamConfig();
         }
-        List<String> archives = members.stream()
+        List<String> archives = rotated(members, nearest).stream()
                 .map(member -> "aeron:udp?endpoint=" + member.archive())
                 .toList();
         EventStreamConfig config = EventStreamConfig.of(aeronFolder, archives)
@@ -227,6 +241,12 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
                 .feeds(feeds)
                 .key(key);
         return hasQuietDriver() ? config.idle(idleStrategy()) : config;
+    }
+
+    private static <T> List<T> rotated(List<T> all, int first) {
+        List<T> copy = new ArrayList<>(all);
+        Collections.rotate(copy, -first);
+        return List.copyOf(copy);
     }
 
     private boolean hasQuietDriver() {
@@ -277,6 +297,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     public static final class Builder {
         private final List<Member> members;
         private List<String> feeds;
+        private int nearest;
         private Path keyFile;
         private ClientKey key;
         private Duration timeout = Duration.ofSeconds(10);

@@ -34,6 +34,7 @@ import org.tallystick.node.status.TakeoverWatch;
 import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Reseed;
+import org.tallystick.node.storage.RestorePoint;
 import org.tallystick.node.storage.Scrubber;
 import org.tallystick.node.storage.StorageConfig;
 
@@ -313,6 +314,11 @@ public final class ExchangeNode implements Agent {
         close(false);
     }
 
+    /** Announces the stop, and lets a leader hand over while it is still driven. Returns whether the node may close now. */
+    boolean requestStop() {
+        return parts.requestStop();
+    }
+
     /** Closes a node that was told to stop, and lets the others know: they need not wait for a timeout. */
     void handOver() {
         close(isStarted && config.members().size() > 1);
@@ -353,6 +359,7 @@ public final class ExchangeNode implements Agent {
             if (Reseed.hasStartedEmpty(config.folder())) {
                 return false;
             }
+            RestorePoint.advance(config.folder(), RestorePoint.Stage.JOINED);
             startTime = Duration.ofNanos(System.nanoTime() - beganNs);
             gate.onJoined();
             log.info("ready after " + startTime.toMillis() + " ms, durability " + config.durability());

@@ -43,6 +43,11 @@ public record Member(String host, int basePort) {
         return List.copyOf(members);
     }
 
+    /** The member whose archive has this address. */
+    public static Member ofArchive(String host, int port) {
+        return new Member(host, port - ARCHIVE);
+    }
+
     /** Where clients send their commands. */
     public String ingress() {
         return endpoint(0);

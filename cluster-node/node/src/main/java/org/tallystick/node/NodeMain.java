@@ -22,11 +22,14 @@ import org.tallystick.node.access.Gate;
 import org.tallystick.node.consensus.ClockRule;
 import org.tallystick.node.consensus.NodeDivergedException;
 import org.tallystick.node.consensus.Placement;
+import org.tallystick.node.consensus.SitePreference;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.driver.HostNames;
 import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.status.OwnStatus;
+import org.tallystick.node.status.PeerView;
+import org.tallystick.node.status.RestoreCheck;
 import org.tallystick.node.status.SiteNote;
 import org.tallystick.node.status.StatusReader;
 import org.tallystick.node.status.StatusServer;
@@ -34,12 +37,15 @@ import org.tallystick.node.storage.CopyNote;
 import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.DiskRoom;
 import org.tallystick.node.storage.Reseed;
+import org.tallystick.node.storage.RestorePoint;
 import org.tallystick.node.storage.StorageException;
 
 /** A process that is one node, until it is told to stop (SIGTERM, SIGINT) or fails; ends with an {@link ExitCode}. */
 public final class NodeMain {
     private static final long WATCH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(4);
 
+    private static final long LONGEST_HANDOVER_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long REFUSAL_LINGER_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long CONSENT_POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final ClockRule clockRule;
@@ -176,7 +182,10 @@ public final class NodeMain {
         ExchangeNode node;
         try (StartWait wait = new StartWait(config, log, () -> isStopping)) {
             OwnName name = new OwnName(config);
-            if (!name.await(wait) || !awaitMembers(wait, name.address()) || !awaitCopy(wait, name.address())) {
+            if (!name.await(wait)
+                    || !awaitRestoredMembers(wait, name.address())
+                    || !awaitMembers(wait, name.address())
+                    || !awaitCopy(wait, name.address())) {
                 log.info("shut down gracefully");
                 return ExitCode.STOPPED;
             }
@@ -187,6 +196,31 @@ public final class NodeMain {
             return ExitCode.REFUSED;
         }
         return run(node);
+    }
+
+    /** Holds a node that was restored by itself until its peers have the same restore point. False if it is told to stop. */
+    private boolean awaitRestoredMembers(StartWait wait, InetAddress address) {
+        Path folder = config.folder();
+        if (RestorePoint.unusedIn(folder).isEmpty()) {
+            return true;
+        }
+        long beganNs = System.nanoTime();
+        DataFolder held = DataFolder.take(folder);
+        try (held) {
+            RestoreCheck check = new RestoreCheck();
+            return awaitWithStatus(wait, address, "asks the other members for their restore points", say -> {
+                try {
+                    return RestorePoint.Note.read(folder)
+                            .map(restored -> check.obstacle(
+                                    restored, PeerView.around(config), Duration.ofNanos(System.nanoTime() - beganNs)))
+                            .orElse(null);
+                } catch (StorageException e) {
+                    // The other members must see this one's point before it exits.
+                    LockSupport.parkNanos(REFUSAL_LINGER_NS);
+                    throw e;
+                }
+            });
+        }
     }
 
     /** Holds a node whose member list has grown until its peers agree. False where it is told to stop before. */
@@ -379,6 +413,13 @@ public final class NodeMain {
         }
         if (config.snapshots().onStop()) {
             takeSnapshot(node, idle);
+        }
+        long endNs = System.nanoTime()
+                + Math.min(
+                        LONGEST_HANDOVER_NS,
+                        SitePreference.STOP_TIMEOUTS * config.heartbeatTimeout().toNanos());
+        while (!node.requestStop() && System.nanoTime() - endNs < 0) {
+            idle.idle(node.doWork(), System.nanoTime());
         }
     }
 

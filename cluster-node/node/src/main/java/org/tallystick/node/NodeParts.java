@@ -151,6 +151,11 @@ final class NodeParts {
         CloseHelper.closeAll(warn, archive, isHandover ? last::sendEnds : null, loop, driver);
     }
 
+    /** As {@link SitePreference#requestStop}. */
+    boolean requestStop() {
+        return preference.requestStop();
+    }
+
     ConsensusModule.Context consensus() {
         return consensusModule.context();
     }

@@ -149,6 +149,21 @@ class ElectionsTest {
         }
     }
 
+    @Test
+    @Tag("slow")
+    void shouldKeepRaftsPropertiesThroughOrderlyStops() {
+        try (Simulator simulator = new Simulator(member -> ALL_RULES)) {
+            Optional<Finding> finding = simulator.search(
+                    FIRST_SEED,
+                    Math.max(1, SEEDS / 4),
+                    seed -> Scenario.of(seed).with(Scenario.Disks.KEPT).with(Scenario.Sites.ORDERLY_STOPS),
+                    kind -> true);
+            System.out.println(simulator.coverage.handovers + " handovers before a stop");
+            assertTrue(finding.isEmpty(), () -> finding.get().withTrace());
+            assertTrue(SEEDS < COVERING_SEEDS || simulator.coverage.handovers > 0);
+        }
+    }
+
     private static Scenario withSites(long seed) {
         Scenario agreed = Scenario.of(seed).with(Scenario.Sites.AGREED);
         return switch (Math.floorMod(seed, 11)) {

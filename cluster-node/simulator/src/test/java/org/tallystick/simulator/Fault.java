@@ -49,7 +49,11 @@ record Fault(ElectionState state, int delay, boolean hitsLeader, Kind kind, int 
             case HOLD_DISK -> member.diskHeldUntil = until;
             case PAUSE -> member.pausedUntil = until;
             case RESTART -> {
-                member.kill(ticks);
+                if (cluster.scenario.sites() == Scenario.Sites.ORDERLY_STOPS) {
+                    member.stop(ticks);
+                } else {
+                    member.kill(ticks);
+                }
                 cluster.mayLoseDisk(member);
             }
             case BREAK_STREAM -> breakStream(cluster, member);

@@ -45,6 +45,33 @@ class HandoverTest {
         assertTrue(pause < HEARTBEAT_TICKS / 2, () -> pause + " ticks");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"ORDERLY_STOPS", "AGREED", "DISPUTED"})
+    void shouldHandOverBeforeAStop(Sites sites) {
+        startElsewhere(1, sites);
+        Member leader = cluster.leader();
+        cluster.runFor(HEARTBEAT_TICKS);
+
+        leader.stop(FOREVER);
+        int pause = longestPause(2 * HEARTBEAT_TICKS);
+
+        assertFalse(leader.isUp());
+        assertEquals(1, cluster.sites.handovers.size());
+        assertTrue(sites != Sites.AGREED || isLeaderPreferred());
+        assertTrue(pause < HEARTBEAT_TICKS / 2, () -> pause + " ticks");
+    }
+
+    @Test
+    void shouldStopWithoutAnElectionWhenAllStopTogether() {
+        startElsewhere(1, Sites.ORDERLY_STOPS);
+        cluster.runFor(HEARTBEAT_TICKS);
+
+        cluster.members.forEach(member -> member.stop(FOREVER));
+
+        assertTrue(cluster.runUntil(() -> cluster.members.stream().noneMatch(Member::isUp), HEARTBEAT_TICKS / 2));
+        assertEquals(List.of(), cluster.sites.handovers);
+    }
+
     @Test
     void shouldResumeIfTheSuccessorDiesDuringTheHold() {
         startElsewhere(1, Sites.AGREED);

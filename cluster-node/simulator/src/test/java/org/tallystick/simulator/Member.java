@@ -82,6 +82,10 @@ final class Member implements EmptyMember.Listener {
     private ElectionState state;
     private int waits;
     private boolean wasLeading;
+    private SitePreference preference;
+
+    /** For how long the member stays down after the stop that it prepares; 0 unless it was told to stop. */
+    private int ticksAfterStop;
 
     Member(int id, Cluster cluster, MemberFiles files, Set<GuardRule> rules, SplittableRandom random) {
         this.id = id;
@@ -142,7 +146,17 @@ final class Member implements EmptyMember.Listener {
         return module.leaderTerm();
     }
 
+    /** As SIGTERM. */
+    void stop(int ticks) {
+        ticksAfterStop = isUp() ? ticks : 0;
+    }
+
+    boolean isStopping() {
+        return ticksAfterStop > 0;
+    }
+
     void kill(int ticks) {
+        ticksAfterStop = 0;
         module = null;
         state = null;
         downUntil = cluster.network.now + ticks;
@@ -177,6 +191,9 @@ final class Member implements EmptyMember.Listener {
     }
 
     void tick() {
+        if (isStopping() && isRunning() && preference.requestStop()) {
+            kill(ticksAfterStop);
+        }
         if (!isUp() && downUntil <= cluster.network.now) {
             start();
         }
@@ -248,7 +265,10 @@ final class Member implements EmptyMember.Listener {
                             new LogTime(0, 0, nowNs(), true))
                     .attachTo(guard);
         }
-        new SitePreference(cluster.scenario.placement(id), () -> applied, this::onHandover).attachTo(guard);
+        preference = new SitePreference(cluster.scenario.placement(id), () -> applied, this::onHandover);
+        if (!cluster.scenario.isSilent(id)) {
+            preference.attachTo(guard);
+        }
         module = new RealConsensusModule(context, files.votes);
         module.agent().onStart();
         guard.install(module.agent());

@@ -29,7 +29,10 @@ record Scenario(
         Sites sites) {
     /** Members are placed 1+1+1 or 2+2+1, and prefer the site of member 0. */
     enum Sites {
+        /** All members are as silent as an older build. */
         NONE,
+        /** No site is named, and a member that a fault would kill is told to stop instead. */
+        ORDERLY_STOPS,
         AGREED,
         /** The members at that site, or the last member, prefer the second one. */
         DISPUTED,
@@ -129,8 +132,12 @@ record Scenario(
         return new Scenario(seed, members, load, hasBusyReaders, faults, disks, hasWrongClocks, named);
     }
 
+    boolean isSilent(int member) {
+        return sites == Sites.NONE || sites == Sites.PARTLY_NAMED && member == Math.floorMod(seed, members);
+    }
+
     Placement placement(int member) {
-        if (sites == Sites.NONE || sites == Sites.PARTLY_NAMED && member == Math.floorMod(seed, members)) {
+        if (isSilent(member) || sites == Sites.ORDERLY_STOPS) {
             return Placement.NONE;
         }
         int site = member / (members / 2);

@@ -26,8 +26,8 @@ final class SiteProperties {
 
     void onStepDown(Member leader) {
         long now = cluster.network.now;
-        if (isPreferred(leader)
-                || !handovers.isEmpty() && now - handovers.getLong(handovers.size() - 1) < SHORTEST_WAIT_TICKS) {
+        boolean isEarly = !handovers.isEmpty() && now - handovers.getLong(handovers.size() - 1) < SHORTEST_WAIT_TICKS;
+        if (!leader.isStopping() && (isPreferred(leader) || isEarly)) {
             throw new Violation(Kind.LEADER_FLAPS, "member " + leader.id + " hands over, after " + handovers);
         }
         handovers.addLong(now);

@@ -85,7 +85,12 @@ public final class SealFolder {
         }
     }
 
-    /** The same for a folder that the user named: the failure names it. */
+    /** A folder whose files are complete for a state that it does not hold yet. */
+    public static SealFolder asOf(Path path, SealState state) {
+        return new SealFolder(path, state);
+    }
+
+    /** Opens a folder that the user named: the failure names it. */
     public static SealFolder openNamed(Path path) {
         if (!exists(path)) {
             throw new IllegalStateException(path + " has no seal with a checkpoint; 'tally seal run' makes one");

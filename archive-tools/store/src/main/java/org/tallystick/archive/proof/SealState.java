@@ -56,6 +56,11 @@ public record SealState(
         return (int) SealOrigin.parse(checkpoint.origin()).generation();
     }
 
+    /** The same checkpoint for a file {@code paths} with another number of records. */
+    public SealState withPaths(long count) {
+        return new SealState(checkpoint, place, logTimeNs, saltCheck, count, signedSizes, openHashes, number, restores);
+    }
+
     public SealOrigin origin() {
         return SealOrigin.parse(checkpoint.origin());
     }
@@ -94,7 +99,7 @@ public record SealState(
     }
 
     /** An {@link IllegalArgumentException} says why the bytes are no state. */
-    static SealState parse(byte[] all) {
+    public static SealState parse(byte[] all) {
         ByteBuffer bytes = ByteBuffer.wrap(all);
         if (all.length < FIXED_LENGTH || bytes.getInt(all.length - Integer.BYTES) != checksum(all)) {
             throw new IllegalArgumentException("it does not match its checksum");

@@ -28,18 +28,10 @@ import org.tallystick.codecs.schema.FieldKind;
  * Indexes are created after the first load, because loading without them is faster.
  */
 final class PostgresStore extends RowStore {
-    /** One half of the lock's key; the other is of the schema. */
-    private static final int LOCK = 7110;
-
     /** The first version with exact numbers from timestamps, and with checks of the client's connection. */
     private static final int OLDEST_SERVER = 14;
 
     private static final int LONGEST_NAME = 63;
-
-    /** A server takes a moment to notice that a process was killed. A lock_timeout of the user's takes precedence. */
-    private static final String LOCK_TIMEOUT = "10s";
-
-    private static final String LOCK_NOT_AVAILABLE = "55P03";
 
     /** An export counts the rows of so many last events; to count all would take longer with every day. */
     private static final long COUNTED_EVENTS = 100_000;
@@ -210,19 +202,7 @@ final class PostgresStore extends RowStore {
     }
 
     private void lock() throws SQLException {
-        run("SET client_connection_check_interval TO '1s'");
-        run("SELECT set_config('lock_timeout', '" + LOCK_TIMEOUT
-                + "', true) WHERE current_setting('lock_timeout') = '0'");
-        try {
-            number("SELECT count(*) FROM pg_advisory_lock(" + LOCK + ", hashtext(?))", address.schema());
-        } catch (SQLException e) {
-            if (LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
-                throw new ExportException(
-                        name() + " is being fed by another process: only one at a time can do that", e);
-            }
-            throw e;
-        }
-        connection.commit();
+        StoreLock.take(connection, address.schema(), name());
     }
 
     private String schema() {

@@ -1,5 +1,6 @@
 package org.tallystick.node.access;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -12,6 +13,8 @@ import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.session.Connections;
+import org.tallystick.engine.session.Generations;
+import org.tallystick.node.Member;
 
 /**
  * Judges the marks of takeovers for one node, and keeps clients' commands out of the log from the sight of a later takeover until the
@@ -25,6 +28,11 @@ public final class Fence {
     private final AtomicReference<DirectBuffer> unsent = new AtomicReference<>();
     private volatile boolean isHolding;
     private volatile long takeoverId;
+
+    /** The generation that began with this site's takeover, which is the time of its first start; 0 without a takeover. */
+    private volatile long takeoverRanMs;
+
+    private volatile List<Member> members = List.of();
     private volatile boolean isRetired;
     private volatile boolean isCaughtUp;
     private volatile TakeoverMark accepted;
@@ -62,6 +70,11 @@ public final class Fence {
         this.gate = gate;
     }
 
+    /** Names this site's members, before the first mark is judged. */
+    public void members(List<Member> ofSite) {
+        members = ofSite;
+    }
+
     /** Before the node has replayed its log, it knows neither its own takeover nor which keys are registered and revoked. */
     public Verdict judge(TakeoverMark mark) {
         boolean isFinal = isCaughtUp;
@@ -69,7 +82,7 @@ public final class Fence {
         if (mark.clusterId() != clusterId && (clusterId != 0 || isFinal)) {
             return Verdict.OTHER_EXCHANGE;
         }
-        if (mark.id() <= takeoverId) {
+        if (mark.id() <= takeoverId || hasNeverRun(mark)) {
             return Verdict.NOT_NEWER;
         }
         if (!isFinal) {
@@ -81,6 +94,14 @@ public final class Fence {
         accepted = mark;
         review();
         return isRetired ? Verdict.RETIRED : Verdict.ACCEPTED;
+    }
+
+    /**
+     * Whether the mark is that of a member which was restored from another copy of the old site's backup than this site. The id
+     * of such a mark is the time of that copy. A takeover of this site has a time from after this site began.
+     */
+    private boolean hasNeverRun(TakeoverMark mark) {
+        return mark.id() < takeoverRanMs && members.size() > 1 && members.equals(mark.newMembers());
     }
 
     public boolean isTrusted(TakeoverMark mark) {
@@ -133,7 +154,15 @@ public final class Fence {
 
     /** On the engine's thread. */
     public void follow(ExchangeEngine engine) {
-        takeoverId = engine.venue().sessions().generations().takeoverId();
+        Generations generations = engine.venue().sessions().generations();
+        if (generations.takeoverId() != takeoverId || takeoverId > 0 && takeoverRanMs == 0) {
+            takeoverRanMs = generations.restores().stream()
+                    .mapToLong(Generations.Restore::generation)
+                    .filter(generation -> generation >= generations.takeoverId())
+                    .findFirst()
+                    .orElse(0);
+        }
+        takeoverId = generations.takeoverId();
         boolean wasRetired = isRetired;
         isRetired = engine.venue().exchange().blocks().site() == SiteState.RETIRED;
         if (isRetired && !wasRetired) {

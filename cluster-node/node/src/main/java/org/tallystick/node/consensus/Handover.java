@@ -13,7 +13,7 @@ import org.tallystick.node.internal.ElectionInternals;
 import org.tallystick.node.internal.HandoverInternals;
 
 /**
- * Returns leadership to the preferred site, by Raft's leadership transfer:
+ * Moves leadership to the preferred site, or away from a leader that was told to stop, by Raft's leadership transfer:
  *
  * <ol>
  *   <li>The leader {@linkplain SuccessorChoice chooses a successor}, and holds its intake.
@@ -27,6 +27,9 @@ final class Handover {
 
     /** A hold also keeps the leader from reading keep-alives, and no connection may time out for that. */
     private static final int HOLDS_IN_A_CONNECTION_TIMEOUT = 4;
+
+    /** A leader that was told to stop first keeps trading for a part of a heartbeat timeout, to see who else stops. */
+    private static final int GRACES_IN_A_TIMEOUT = 10;
 
     private final ConsensusModule.Context context;
     private final ElectionInternals aeron;
@@ -60,6 +63,11 @@ final class Handover {
     private long attemptNs;
     private boolean isHolding;
 
+    private long stopRequestNs = SiteMember.NEVER;
+
+    /** Whether this member led when it was told to stop. */
+    private boolean owesHandover;
+
     Handover(
             ConsensusModule.Context context,
             ElectionInternals aeron,
@@ -79,7 +87,8 @@ final class Handover {
         self = members[context.clusterMemberId()];
         self.agrees = true;
         choice = new SuccessorChoice(self, members, backoff, timeoutNs);
-        succession = new Succession(context, aeron, module, adoption, members, backoff);
+        succession = new Succession(
+                context, aeron, module, adoption, members, backoff, preference.placement.hasPreference());
         messages = new SiteMessages(
                 preference.placement.preferredSite(), self, members, backoff, aeron::offer, this::onNotice);
     }
@@ -105,10 +114,15 @@ final class Handover {
         if (isJoined && leaderId == SiteMember.NOBODY) {
             onJoined();
         }
+        if (preference.isStopRequested && !isStopping()) {
+            stopRequestNs = nowNs;
+            owesHandover = isJoined && leaderId == self.id;
+        }
+        boolean mayLead = isClockPlausible && context.appointedLeaderId() == Aeron.NULL_VALUE;
         int flags = siteFlag
                 | (isJoined ? SiteMember.JOINED : 0)
                 | (joinedNs == SiteMember.NEVER ? SiteMember.STARTING : 0)
-                | (isClockPlausible && context.appointedLeaderId() == Aeron.NULL_VALUE ? SiteMember.MAY_LEAD : 0);
+                | (isStopping() ? SiteMember.STOPPING : mayLead ? SiteMember.MAY_LEAD : 0);
         boolean isDue = flags != self.flags || nowNs - nextStatementNs >= 0;
         if (isDue) {
             nextStatementNs = nowNs + timeoutNs / STATEMENTS_IN_A_TIMEOUT;
@@ -126,6 +140,38 @@ final class Handover {
         if (isJoined) {
             succession.leaveEndedTerm(nowNs);
         }
+        if (isStopping() && !preference.mayStop) {
+            preference.mayStop = prepareStop(isJoined);
+        }
+    }
+
+    private boolean isStopping() {
+        return stopRequestNs != SiteMember.NEVER;
+    }
+
+    /** Begins the one handover of a stopping leader when it is due. Returns whether nothing is left to wait for. */
+    private boolean prepareStop(boolean isJoined) {
+        long waitedNs = nowNs - stopRequestNs;
+        if (!owesHandover || waitedNs > SitePreference.STOP_TIMEOUTS * timeoutNs || !choice.doesMajorityStay(nowNs)) {
+            return !isHolding;
+        }
+        if (!isJoined || successorId != SiteMember.NOBODY) {
+            return false;
+        }
+        if (leaderId != self.id) {
+            return choice.doesMajorityFollow(nowNs);
+        }
+        if (waitedNs < timeoutNs / GRACES_IN_A_TIMEOUT
+                || !isIn(ConsensusModule.State.ACTIVE)
+                || isSnapshotRequested()) {
+            return false;
+        }
+        boolean hasFailed = attemptNs > stopRequestNs;
+        int chosenId = hasFailed ? SiteMember.NOBODY : choice.chooseForStop(nowNs);
+        if (chosenId != SiteMember.NOBODY) {
+            hold(chosenId);
+        }
+        return !isHolding;
     }
 
     private void onJoined() {
@@ -155,12 +201,15 @@ final class Handover {
         boolean isKnown =
                 leaderId != SiteMember.NOBODY && self.isLinkedWith(members[leaderId]) && members[leaderId].agrees;
         boolean isAtSite = isKnown && members[leaderId].is(SiteMember.AT_PREFERRED_SITE);
-        boolean isMisplaced = leaderId == self.id && !isAtSite;
+        boolean isMisplaced = leaderId == self.id && !isAtSite && preference.placement.hasPreference();
+        if (leaderId == self.id && !isHolding) {
+            choice.observe(context.commitPositionCounter().getPlain(), nowNs);
+        }
         if (isAtSite && nowNs - joinedNs > HandoverBackoff.LASTING * timeoutNs) {
             backoff.forgiven = backoff.attempts;
         }
-        if (isMisplaced && !isHolding) {
-            int chosenId = choice.choose(context.commitPositionCounter().getPlain(), nowNs);
+        if (isMisplaced && !isHolding && !isStopping()) {
+            int chosenId = choice.choose();
             if (chosenId != SiteMember.NOBODY && isIn(ConsensusModule.State.ACTIVE) && !isSnapshotRequested()) {
                 hold(chosenId);
             }
@@ -195,7 +244,7 @@ final class Handover {
 
     private void endHold() {
         release();
-        backoff.attempts++;
+        backoff.attempts += isStopping() ? 0 : 1;
         choice.lastSuccessorId = successorId;
         choice.restart(nowNs);
     }
@@ -228,8 +277,9 @@ final class Handover {
     /** {@code failure} is null if the successor leads. */
     private void conclude(String failure) {
         (failure == null ? preference.completed : preference.failed).incrementAndGet();
-        preference.log.accept("the handover to member " + successorId + " at site "
-                + preference.placement.preferredSite() + (failure == null ? " is complete" : " has failed") + " after "
+        preference.log.accept("the handover to member " + successorId
+                + (isStopping() ? " before the stop" : " at site " + preference.placement.preferredSite())
+                + (failure == null ? " is complete" : " has failed") + " after "
                 + TimeUnit.NANOSECONDS.toMillis(nowNs - attemptNs) + " ms" + (failure == null ? "" : ": " + failure));
         successorId = SiteMember.NOBODY;
     }

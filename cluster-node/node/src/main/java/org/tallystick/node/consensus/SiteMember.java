@@ -16,6 +16,9 @@ final class SiteMember {
     /** It has not joined since its start. As leader, it would close all client connections. */
     static final int STARTING = 8;
 
+    /** The member was told to stop. */
+    static final int STOPPING = 16;
+
     final int id;
 
     long statedNs = NEVER;

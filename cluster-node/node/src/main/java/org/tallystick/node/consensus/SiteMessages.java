@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Exchanges statements between members that have a preferred site. They travel with the messages of elections, under a template
+ * Exchanges the statements that a {@link Handover} needs. They travel with the messages of elections, under a template
  * id that Aeron, and so an older release, ignores. A statement counts only if it echoes the nonce that this process sends to that
  * member's address.
  */
@@ -104,9 +104,9 @@ final class SiteMessages {
         peer.heard = get(Word.HEARD);
         if (peer.agrees) {
             backoff.merge(get(Word.ATTEMPTS), get(Word.FORGIVEN));
-            if (isMember(get(Word.SUCCESSOR))) {
-                listener.onNotice(peer.term, (int) get(Word.SUCCESSOR), get(Word.LOG_END));
-            }
+        }
+        if ((peer.agrees || peer.is(SiteMember.STOPPING)) && isMember(get(Word.SUCCESSOR))) {
+            listener.onNotice(peer.term, (int) get(Word.SUCCESSOR), get(Word.LOG_END));
         }
         if (echoes[peer.id] != get(Word.NONCE)) {
             echoes[peer.id] = get(Word.NONCE);

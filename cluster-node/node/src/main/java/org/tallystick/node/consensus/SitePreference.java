@@ -8,6 +8,9 @@ import org.tallystick.node.counters.NodeCounters;
 
 /** Connects the {@link Handover}, which runs on the consensus module's thread, with the rest of a node. */
 public final class SitePreference {
+    /** The most heartbeat timeouts for which a handover delays a stop. */
+    public static final int STOP_TIMEOUTS = 3;
+
     final Placement placement;
     final LongSupplier appliedPosition;
     final Consumer<String> log;
@@ -23,6 +26,11 @@ public final class SitePreference {
 
     volatile long waitNs = NodeCounter.UNKNOWN;
 
+    volatile boolean isStopRequested;
+
+    /** A node without a guard has nothing to hand over. */
+    volatile boolean mayStop = true;
+
     /** {@code appliedPosition} is how far the member's service has applied the log. */
     public SitePreference(Placement placement, LongSupplier appliedPosition, Consumer<String> log) {
         this.placement = placement;
@@ -32,12 +40,17 @@ public final class SitePreference {
         this.leaderAtSite = placement.isAtPreferredSite() ? 1 : 0;
     }
 
-    /** Before the guard is installed. Without a preferred site, the guard stays as it is. */
+    /** Before the guard is installed. */
     public void attachTo(TermGuard guard) {
-        if (placement.hasPreference()) {
-            leaderAtSite = NodeCounter.UNKNOWN;
-            guard.prefer(this);
-        }
+        leaderAtSite = NodeCounter.UNKNOWN;
+        mayStop = false;
+        guard.prefer(this);
+    }
+
+    /** Announces the member's stop, before which a leader hands over. Returns whether the member may stop now. For any thread. */
+    public boolean requestStop() {
+        isStopRequested = true;
+        return mayStop;
     }
 
     /** On the service's thread. */

@@ -19,6 +19,7 @@ final class Succession {
     private final TermAdoption adoption;
     private final SiteMember[] members;
     private final HandoverBackoff backoff;
+    private final boolean hasPreference;
 
     // Of the last notice.
     private long endedTerm = Aeron.NULL_VALUE;
@@ -36,7 +37,9 @@ final class Succession {
             HandoverInternals deadlines,
             TermAdoption adoption,
             SiteMember[] members,
-            HandoverBackoff backoff) {
+            HandoverBackoff backoff,
+            boolean hasPreference) {
+        this.hasPreference = hasPreference;
         this.context = context;
         this.aeron = aeron;
         this.deadlines = deadlines;
@@ -61,7 +64,7 @@ final class Succession {
                 && context.moduleStateCounter().getPlain() == ConsensusModule.State.ACTIVE.code()
                 && (context.commitPositionCounter().getPlain() >= logEnd
                         || nowNs - noticeNs > context.leaderHeartbeatIntervalNs())) {
-            aeron.enterElection("the leader hands over to member " + successorId + " at the preferred site");
+            aeron.enterElection("the leader hands over to member " + successorId);
         }
     }
 
@@ -76,7 +79,7 @@ final class Succession {
         } else if (state == ElectionState.NOMINATE && adoption.knownTerm() == adoption.listedTerm()) {
             favour(favourite(nowNs));
         }
-        if (state == ElectionState.CANVASS) {
+        if (state == ElectionState.CANVASS && hasPreference) {
             listenAfterIsolation(nowNs);
         }
         lastState = state;

@@ -1,8 +1,9 @@
 package org.tallystick.node.consensus;
 
 import java.util.Arrays;
+import java.util.function.Predicate;
 
-/** Decides when a leader outside the preferred site hands over, and to whom. */
+/** Decides when a leader outside the preferred site hands over, and to whom any leader does. */
 final class SuccessorChoice {
     /** In heartbeat timeouts: a successor reports each commit as applied within this time. */
     private static final int LONGEST_LAG = 2;
@@ -47,12 +48,65 @@ final class SuccessorChoice {
         Arrays.fill(healthySinceNs, timeNs);
     }
 
-    /** Call it several times in a heartbeat timeout. Returns the successor, or {@link SiteMember#NOBODY}. */
-    int choose(long commitPosition, long timeNs) {
+    /** Tracks how the members follow. The leader calls this several times in a heartbeat timeout. */
+    void observe(long commitPosition, long timeNs) {
         nowNs = timeNs;
         for (SiteMember member : members) {
             observe(member, commitPosition);
         }
+    }
+
+    /** The successor of a stopping leader, or {@link SiteMember#NOBODY}. A rolling update has replaced the highest id first. */
+    int chooseForStop(long timeNs) {
+        nowNs = timeNs;
+        SiteMember best = null;
+        for (SiteMember member : members) {
+            if (isAvailable(member)
+                    && member.is(SiteMember.MAY_LEAD)
+                    && !isLagging(member)
+                    && reachesAvailableMajority(member)
+                    && (best == null
+                            || member.is(SiteMember.AT_PREFERRED_SITE)
+                            || !best.is(SiteMember.AT_PREFERRED_SITE))) {
+                best = member;
+            }
+        }
+        return best == null ? SiteMember.NOBODY : best.id;
+    }
+
+    /** Whether a majority of the members is running, and was not told to stop. */
+    boolean doesMajorityStay(long timeNs) {
+        nowNs = timeNs;
+        return isMajority(member -> isHeard(member) && !member.is(SiteMember.STOPPING));
+    }
+
+    /** Whether such a majority has also joined this member's term. */
+    boolean doesMajorityFollow(long timeNs) {
+        nowNs = timeNs;
+        return isMajority(this::isAvailable);
+    }
+
+    private boolean reachesAvailableMajority(SiteMember successor) {
+        return isMajority(member -> isAvailable(member) && successor.isLinkedWith(member));
+    }
+
+    private boolean isMajority(Predicate<SiteMember> counts) {
+        return Arrays.stream(members).filter(counts).count() > members.length / 2;
+    }
+
+    private boolean isAvailable(SiteMember member) {
+        return isPrompt(member)
+                && member.is(SiteMember.JOINED)
+                && member.term == self.term
+                && !member.is(SiteMember.STOPPING);
+    }
+
+    private boolean isLagging(SiteMember member) {
+        return nowNs - awaitedSinceNs[member.id] > LONGEST_LAG * timeoutNs;
+    }
+
+    /** The successor at the preferred site as of the last observation, or {@link SiteMember#NOBODY}. */
+    int choose() {
         obstacle = HandoverObstacle.NO_FOLLOWER;
         waitNs = -1;
         SiteMember best = healthiest();
@@ -106,7 +160,7 @@ final class SuccessorChoice {
         if (!member.is(SiteMember.MAY_LEAD)) {
             return HandoverObstacle.MAY_NOT_LEAD;
         }
-        if (nowNs - awaitedSinceNs[member.id] > LONGEST_LAG * timeoutNs) {
+        if (isLagging(member)) {
             return HandoverObstacle.LAGGING;
         }
         for (SiteMember other : members) {
@@ -131,7 +185,7 @@ final class SuccessorChoice {
         return isPrompt(successor) && votes > members.length / 2;
     }
 
-    /** A follower that states nothing has no preferred site, or an older build. It would not vote at once. */
+    /** A follower that states nothing has an older build. It would not vote at once. */
     private boolean isDisputed() {
         for (SiteMember member : members) {
             if (isHeard(member) ? !member.agrees : nowNs - member.acknowledgedNs < timeoutNs / 2) {

@@ -76,7 +76,7 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
 
     private ClockGuard clockGuard;
 
-    /** Both null unless the member has a preferred site. */
+    /** Both null for another service than the exchange. */
     private SitePreference preference;
 
     private Handover handover;
@@ -139,7 +139,7 @@ public final class TermGuard extends DutyCycleTracker implements FragmentHandler
         clocks = known;
     }
 
-    /** Lets leadership return to the preferred site, before the guard is installed. */
+    /** Lets the member take part in handovers, before the guard is installed. */
     void prefer(SitePreference site) {
         preference = site;
     }

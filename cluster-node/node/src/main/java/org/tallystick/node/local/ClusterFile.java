@@ -32,6 +32,8 @@ import org.tallystick.node.storage.WholeFile;
 /**
  * What the folder of a cluster says about it, in {@code cluster.properties}. Program, hosts, ports and durability
  * are those of the first start; threading, heap, flags and further settings may change, and hold for nodes that are started from then on.
+ *
+ * @param ownNode null if all nodes run on this machine; otherwise the one that does, or -1
  */
 record ClusterFile(
         String program,
@@ -42,7 +44,8 @@ record ClusterFile(
         String heap,
         List<String> jvmFlags,
         Map<String, String> settings,
-        List<NodeHost> hosts) {
+        List<NodeHost> hosts,
+        Integer ownNode) {
 
     /** Host of all nodes where none is named. */
     static final NodeHost LOOPBACK = new NodeHost("127.0.0.1", List.of(), List.of());
@@ -88,13 +91,14 @@ record ClusterFile(
                 orElse(config.heap(), LocalClusterConfig.NEW_CLUSTER_HEAP),
                 orElse(config.jvmFlags(), List.of()),
                 merged(Map.of(), config.settings()),
-                hosts);
+                hosts,
+                null);
     }
 
     /** A new cluster that is run like this one, at other ports than these. */
     ClusterFile copyFor(Path folder, Set<Integer> takenPorts) {
         int port = PortBlock.find(folder, nodes, takenPorts);
-        return new ClusterFile(program, nodes, port, durability, threading, heap, jvmFlags, settings, hosts);
+        return new ClusterFile(program, nodes, port, durability, threading, heap, jvmFlags, settings, hosts, ownNode);
     }
 
     /** The same cluster with what a configuration may change; refuses to change what is fixed. */
@@ -117,14 +121,33 @@ record ClusterFile(
                 orElse(config.heap(), heap),
                 orElse(config.jvmFlags(), jvmFlags),
                 merged(settings, config.settings()),
-                hosts);
+                hosts,
+                ownNode);
+    }
+
+    /** The same cluster with each node on a machine of its own. */
+    ClusterFile spread(LocalCluster.Spread over) {
+        return new ClusterFile(
+                over.program(),
+                over.hosts().size(),
+                over.basePort(),
+                durability,
+                threading,
+                heap,
+                jvmFlags,
+                settings,
+                over.hosts().stream()
+                        .map(name -> new NodeHost(name, List.of(), List.of()))
+                        .toList(),
+                over.ownNode());
     }
 
     ClusterFile withNodes(int count) {
         if (!hosts.isEmpty()) {
             throw new IllegalArgumentException("a cluster with a host for each node cannot be resized");
         }
-        return new ClusterFile(program, count, basePort, durability, threading, heap, jvmFlags, settings, hosts);
+        return new ClusterFile(
+                program, count, basePort, durability, threading, heap, jvmFlags, settings, hosts, ownNode);
     }
 
     private static <T> void checkFixed(String name, T fixed, T wanted) {
@@ -189,7 +212,13 @@ record ClusterFile(
     }
 
     /** Names the keys of the cluster's folder in the settings of a node, and makes those that are missing. */
-    static void addKeys(Path folder, Properties node) {
+    void addKeys(Path folder, Properties node) {
+        if (ownNode != null) {
+            // All machines must have the same keys, and a node's need not hold the operator's.
+            node.putIfAbsent(
+                    NodeSettings.Key.NODE_KEY.text, folder.resolve(NODES_KEY).toString());
+            return;
+        }
         String development = SigningKey.readOrCreate(folder.resolve(LocalCluster.DEVELOPMENT_KEY))
                 .publicKey()
                 .hex();
@@ -236,7 +265,10 @@ record ClusterFile(
                     from.getProperty("heap", LocalClusterConfig.DEFAULT_HEAP),
                     words(from, "jvmFlags"),
                     settings,
-                    hosts);
+                    hosts,
+                    from.containsKey(LocalCluster.OWN_NODE)
+                            ? Integer.valueOf(from.getProperty(LocalCluster.OWN_NODE))
+                            : null);
         } catch (IOException | RuntimeException e) {
             throw new LocalClusterException("cannot read " + file + ": " + e.getMessage(), e);
         }
@@ -251,6 +283,7 @@ record ClusterFile(
                 "threading",
                 StoredThreading.AUTO_KEY,
                 "heap",
+                LocalCluster.OWN_NODE,
                 "jvmFlags");
         return PropertyKeys.warnings(
                 folder.resolve(NAME),
@@ -290,6 +323,9 @@ record ClusterFile(
         to.setProperty("threading", text(threading));
         StoredThreading.encode(to);
         to.setProperty("heap", heap);
+        if (ownNode != null) {
+            to.setProperty(LocalCluster.OWN_NODE, ownNode.toString());
+        }
         to.setProperty("jvmFlags", String.join(" ", jvmFlags));
         settings.forEach((key, value) -> to.setProperty(SETTING_PREFIX + key, value));
         for (int id = 0; id < hosts.size(); id++) {

@@ -13,29 +13,45 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.RunningFile;
+import org.tallystick.node.status.RemoteCluster;
 import org.tallystick.node.status.StatusReader;
 import org.tallystick.node.storage.ClockNotes;
 import org.tallystick.node.storage.Reseed;
 import org.tallystick.node.storage.ScrubNote;
 
-/** Sees what the nodes of a cluster do, waits for them, and says what is wrong with those that do not come. */
-record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
+/**
+ * Sees what the nodes of a cluster do, waits for them, and says what is wrong with those that do not come.
+ *
+ * @param ownNode null unless the other nodes run on other machines, and are asked through {@code remote}
+ */
+record ClusterWatch(
+        List<LocalNode> nodes, List<NodeProcess> processes, Integer ownNode, Supplier<RemoteCluster> remote) {
     private static final int MAX_BYTES = 1 << 20;
 
     ClusterStatus status() {
-        return new ClusterStatus(nodes.stream()
-                .map(node -> statusOf(node.id(), DiskUse.of(node.folder()), shortage(node)))
-                .toList());
+        return collect(id -> statusOf(id, DiskUse.of(nodes.get(id).folder()), shortage(nodes.get(id))));
     }
 
     /** The status without what takes long to find. */
     ClusterStatus glance() {
+        return collect(this::glanceAt);
+    }
+
+    NodeStatus glanceAt(int id) {
+        return statusOf(id, NodeStatus.NONE, null);
+    }
+
+    private ClusterStatus collect(IntFunction<NodeStatus> local) {
+        List<NodeStatus> asked =
+                ownNode == null ? List.of() : remote.get().look().nodes();
         return new ClusterStatus(nodes.stream()
-                .map(node -> statusOf(node.id(), NodeStatus.NONE, null))
+                .map(LocalNode::id)
+                .map(id -> id >= asked.size() || id.equals(ownNode) ? local.apply(id) : asked.get(id))
                 .toList());
     }
 
@@ -75,7 +91,7 @@ record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
 
     /** The leader, once it has applied its term and the marks of takeovers. */
     Optional<StatusReader> settledLeader() {
-        Supplier<Optional<StatusReader>> leader = () -> glance().leader()
+        Supplier<Optional<StatusReader>> leader = () -> leaderOrOwn()
                 .flatMap(node -> processes
                         .get(node.id())
                         .runningFile()
@@ -86,6 +102,16 @@ record ClusterWatch(List<LocalNode> nodes, List<NodeProcess> processes) {
                         .map(node -> node.hasAppliedTerm() && !node.isFenced())
                         .orElse(true));
         return leader.get();
+    }
+
+    /** A follower applies the same log, so a machine's own node stands in for a leader elsewhere. */
+    private Optional<NodeStatus> leaderOrOwn() {
+        return ownNode == null
+                ? glance().leader()
+                : Optional.of(ownNode)
+                        .filter(id -> id >= 0)
+                        .map(this::glanceAt)
+                        .filter(node -> node.state() == NodeStatus.State.UP);
     }
 
     /** Waits until the processes of nodes are gone. */

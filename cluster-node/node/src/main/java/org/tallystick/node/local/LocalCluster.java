@@ -17,13 +17,17 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.access.AccessConfig;
+import org.tallystick.node.status.RemoteCluster;
 import org.tallystick.node.status.StatusReader;
 import org.tallystick.node.storage.LogEntries;
 
@@ -42,19 +46,50 @@ public final class LocalCluster implements AutoCloseable {
     /** Name of the file that a folder has in place of a cluster, if it holds the clusters of shards. */
     public static final String SHARD_FILE = "shards.properties";
 
+    /** The key of {@code cluster.properties} that only a {@linkplain Spread spread} cluster has. */
+    public static final String OWN_NODE = "ownNode";
+
+    /** A dead machine costs each look at a spread cluster this long. */
+    private static final Duration LOOK_TIMEOUT = Duration.ofSeconds(2);
+
     private final Path folder;
     private final List<LocalNode> nodes;
+
+    /** Null unless the cluster is spread. */
+    private final Integer ownNode;
+
     private final List<NodeProcess> processes;
     private final ClusterWatch watch;
     private final LocalFeed feed;
 
-    private LocalCluster(Path folder, List<Member> members) {
+    /**
+     * The machines of a cluster whose nodes each have their own. Every machine has a directory of the cluster, in which only its
+     * own node is started and stopped. The other nodes are seen over the network.
+     *
+     * @param hosts    one for each node
+     * @param ownNode  the node of this machine, or -1
+     * @param basePort first port of node 0
+     * @param program  main class of a node
+     */
+    @InternalApi
+    public record Spread(List<String> hosts, int ownNode, int basePort, String program) {
+        /** {@return the nodes' addresses} */
+        public List<Member> members() {
+            return IntStream.range(0, hosts.size())
+                    .mapToObj(id -> new Member(hosts.get(id), basePort + id * PortBlock.PORTS_PER_NODE))
+                    .toList();
+        }
+    }
+
+    private LocalCluster(Path folder, ClusterFile file) {
+        List<Member> members = file.members();
+        this.ownNode = file.ownNode();
         this.folder = folder;
         this.nodes = IntStream.range(0, members.size())
                 .mapToObj(id -> LocalNode.in(folder, id, members.get(id)))
                 .toList();
         this.processes = nodes.stream().map(NodeProcess::new).toList();
-        this.watch = new ClusterWatch(nodes, processes);
+        this.watch = new ClusterWatch(nodes, processes, ownNode, () -> remote(key().orElse(null)));
         this.feed = new LocalFeed(folder, members.get(0), this::isAnyRunning);
     }
 
@@ -98,9 +133,9 @@ public final class LocalCluster implements AutoCloseable {
         return locking(folder, TIMEOUT, () -> {
             ClusterFile file =
                     ClusterFile.exists(folder) ? ClusterFile.read(folder).with(config) : ClusterFile.first(config);
-            LocalCluster cluster = new LocalCluster(folder, file.members());
-            for (LocalNode node : cluster.nodes) {
-                cluster.writeSettings(file, node);
+            LocalCluster cluster = new LocalCluster(folder, file);
+            if (!cluster.nodesHere().isEmpty()) {
+                cluster.nodes.forEach(node -> cluster.writeSettings(file, node));
             }
             file.write(folder);
             return cluster;
@@ -125,6 +160,20 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
+     * Notes the machines of a cluster whose directory exists. It starts nothing.
+     *
+     * @param folder of the cluster
+     * @param over   its machines from now on
+     */
+    @InternalApi
+    public static void spread(Path folder, Spread over) {
+        locking(folder, TIMEOUT, () -> {
+            ClusterFile.read(folder).spread(over).write(folder);
+            return null;
+        });
+    }
+
+    /**
      * Finds a cluster that was started before, whether it runs or not.
      *
      * @param folder of the cluster
@@ -139,7 +188,7 @@ public final class LocalCluster implements AutoCloseable {
             checkNotSharded(folder);
             throw new LocalClusterException(folder + ": no cluster was started here");
         }
-        return new LocalCluster(absolute, ClusterFile.read(absolute).members());
+        return new LocalCluster(absolute, ClusterFile.read(absolute));
     }
 
     private static void checkNotSharded(Path folder) {
@@ -153,7 +202,7 @@ public final class LocalCluster implements AutoCloseable {
     /** The settings are checked as the node will check them, before any process starts. */
     void writeSettings(ClusterFile file, LocalNode node) {
         Properties properties = file.node(node.id(), node.folder());
-        ClusterFile.addKeys(folder, properties);
+        file.addKeys(folder, properties);
         try (AtomicFile next = AtomicFile.of(node.settings(), AtomicFile.DRAFT)) {
             ClusterFile.store(properties, next.draft(), "Written at every start, from cluster.properties");
             NodeSettings.read(next.draft(), Map.of(), new Properties());
@@ -171,6 +220,46 @@ public final class LocalCluster implements AutoCloseable {
     /** Its nodes, in the order of their ids. */
     public List<LocalNode> nodes() {
         return nodes;
+    }
+
+    /** {@return whether the nodes have machines of their own} */
+    @InternalApi
+    public boolean isSpread() {
+        return ownNode != null;
+    }
+
+    /** {@return the nodes that run on this machine} */
+    @InternalApi
+    public List<LocalNode> nodesHere() {
+        return nodes.stream().filter(node -> isHere(node.id())).toList();
+    }
+
+    private boolean isHere(int id) {
+        return ownNode == null || ownNode == id;
+    }
+
+    /** {@return the nodes' key, else the development key, if the directory has one} */
+    @InternalApi
+    public Optional<SigningKey> key() {
+        return Stream.of(ClusterFile.NODES_KEY, DEVELOPMENT_KEY)
+                .map(folder::resolve)
+                .filter(Files::isReadable)
+                .findFirst()
+                .map(SigningKey::read);
+    }
+
+    private RemoteCluster remote(SigningKey key) {
+        return new RemoteCluster(members(), key, LOOK_TIMEOUT);
+    }
+
+    /**
+     * {@return what this machine sees of a node's process, without asking another}
+     *
+     * @param id number of the node
+     */
+    @InternalApi
+    public NodeStatus glanceAt(int id) {
+        return watch.glanceAt(checked(id));
     }
 
     /** Addresses of the nodes, in the order of their ids. */
@@ -242,7 +331,7 @@ public final class LocalCluster implements AutoCloseable {
             List<Integer> started = new ArrayList<>();
             for (int id : ids) {
                 NodeProcess process = processes.get(checked(id));
-                if (!process.isRunning()) {
+                if (isHere(id) && !process.isRunning()) {
                     process.clean();
                     writeSettings(file, nodes.get(id));
                     process.start(file.command(nodes.get(id)), environment(file, overrides));
@@ -363,7 +452,9 @@ public final class LocalCluster implements AutoCloseable {
             try {
                 watch.awaitEnd(running, timeout);
             } finally {
-                ids.forEach(id -> processes.get(id).clean());
+                ids.stream()
+                        .filter(this::isHere)
+                        .forEach(id -> processes.get(id).clean());
             }
             return running;
         });
@@ -413,7 +504,7 @@ public final class LocalCluster implements AutoCloseable {
      * @throws LocalClusterException where there is no leader, it works on something else, or a node does not take it
      */
     public SnapshotTaken snapshot(Duration timeout) {
-        return watch.snapshot(timeout);
+        return isSpread() ? remote(key().orElse(null)).snapshot(timeout) : watch.snapshot(timeout);
     }
 
     /**

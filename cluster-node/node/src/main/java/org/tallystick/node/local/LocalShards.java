@@ -143,7 +143,11 @@ public final class LocalShards {
         return clusters;
     }
 
+    /** A machine of a spread cluster has only the keys that it needs. */
     private static void copyKey(Path from, Path to, String name) throws IOException {
+        if (Files.notExists(from.resolve(name)) && ClusterFile.read(from).ownNode() != null) {
+            return;
+        }
         Files.copy(
                 from.resolve(name),
                 to.resolve(name),

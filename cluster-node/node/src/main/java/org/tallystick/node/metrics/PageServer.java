@@ -6,6 +6,8 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -17,6 +19,12 @@ import org.tallystick.codecs.internal.Daemons;
 
 /** Serves a few pages of text over HTTP, on its own thread. */
 public final class PageServer implements AutoCloseable {
+    /** The page on which every part of a venue with several hosts shows its {@link #HOST_NOTE}. */
+    public static final String HOST_PAGE = "/host";
+
+    /** In the working directory of such a part: what its host has applied of the venue file. */
+    public static final String HOST_NOTE = "host.properties";
+
     static final int OK = 200;
 
     /** The limit on queued requests; more are dropped. */
@@ -77,6 +85,9 @@ public final class PageServer implements AutoCloseable {
 
     /** The server's own thread becomes a daemon only if a daemon starts it. */
     public PageServer start() {
+        if (System.getProperty("tally.venue") != null && Files.exists(Path.of(HOST_NOTE))) {
+            page(HOST_PAGE, exchange -> answer(exchange, OK, Files.readString(Path.of(HOST_NOTE))));
+        }
         server.createContext("/", only("/", exchange -> answer(exchange, OK, String.join(" ", paths) + "\n")));
         try {
             executor.submit(server::start).get();

@@ -27,6 +27,7 @@ final class MemberAnswer {
 
     static final String SITE_STATE = "siteState";
     private static final String TAKEOVER = "takeover";
+    static final String RESTORE_POINT = "restorePoint";
     static final String VERDICT = "verdict";
     static final String SETTING = "set.";
     static final int MAX_LENGTH = 4096;

@@ -15,6 +15,8 @@ import org.tallystick.node.local.DiskUse;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.memory.MemoryLimits;
 import org.tallystick.node.storage.ClockNotes;
+import org.tallystick.node.storage.Reseed;
+import org.tallystick.node.storage.RestorePoint;
 import org.tallystick.node.storage.ScrubNote;
 
 /** Serves this node's status from its counters and files, as another process would. So the node never waits for it. */
@@ -115,7 +117,17 @@ public final class OwnStatus {
         if (status.snapshots() > 0) {
             answer.put(MemberAnswer.SNAPSHOT_POSITION, StatusReader.snapshotPosition(config.folder()));
         }
-        return answer.add(status.at(reader.site(config.folder())));
+        return answer.put(MemberAnswer.RESTORE_POINT, restorePoint(state)).add(status.at(reader.site(config.folder())));
+    }
+
+    /** Null from a member whose log is empty, or is being copied from another member. */
+    private String restorePoint(NodeStatus.State state) {
+        Path folder = config.folder();
+        return RestorePoint.Note.read(folder)
+                .map(note -> note.point().line())
+                .orElseGet(() -> state == NodeStatus.State.UP || Reseed.mayBeSource(folder) && Reseed.hasLog(folder)
+                        ? PeerView.NOT_RESTORED
+                        : null);
     }
 
     private long diskBytes() {

@@ -11,14 +11,26 @@ import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.local.NodeStatus;
+import org.tallystick.node.storage.RestorePoint;
 
 /**
  * Another member as it describes itself.
  *
  * @param members the length of its member list; 0 if no member with this id responds at its address
+ * @param restored null unless the member was restored by itself
+ * @param hasUnrestoredLog whether the member states that it has a complete log, and no restore point
  */
-public record PeerView(int id, Member address, int members, NodeStatus.State state) {
+public record PeerView(
+        int id, Member address, int members, NodeStatus.State state, RestorePoint restored, boolean hasUnrestoredLog) {
+    /** In a status, in place of a restore point. */
+    static final String NOT_RESTORED = "none";
+
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /** A member that says nothing about a restore. */
+    public PeerView(int id, Member address, int members, NodeStatus.State state) {
+        this(id, address, members, state, null, false);
+    }
 
     /** Asks all other members of a node at once. The timeout includes the lookup of their names. */
     public static List<PeerView> around(NodeConfig node) {
@@ -37,10 +49,17 @@ public record PeerView(int id, Member address, int members, NodeStatus.State sta
         try {
             MemberAnswer answer = new StatusClient(address, node.access().nodeKey(), TIMEOUT).ask(StatusRequest.STATUS);
             NodeStatus status = answer.status();
+            String point = answer.text(MemberAnswer.RESTORE_POINT);
             return status.id() == id
-                    ? new PeerView(id, address, (int) answer.number(MemberAnswer.MEMBERS), status.state())
+                    ? new PeerView(
+                            id,
+                            address,
+                            (int) answer.number(MemberAnswer.MEMBERS),
+                            status.state(),
+                            point == null || NOT_RESTORED.equals(point) ? null : RestorePoint.parse(point),
+                            NOT_RESTORED.equals(point))
                     : this;
-        } catch (IOException e) {
+        } catch (IOException | IllegalArgumentException e) {
             return this;
         }
     }

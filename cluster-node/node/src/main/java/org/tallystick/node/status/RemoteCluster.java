@@ -2,13 +2,16 @@ package org.tallystick.node.status;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.types.RejectReason;
@@ -31,6 +34,7 @@ public final class RemoteCluster {
 
     private final List<Member> members;
     private final SigningKey key;
+    private final Duration timeout;
 
     /** Of the last status, by the ids that the members gave. */
     private final Map<Integer, Reply> answers = new TreeMap<>();
@@ -43,6 +47,12 @@ public final class RemoteCluster {
 
     /** The key may be null. */
     public RemoteCluster(List<Member> members, SigningKey key) {
+        this(members, key, TIMEOUT);
+    }
+
+    /** The same, with another limit for all members' responses together. */
+    public RemoteCluster(List<Member> members, SigningKey key, Duration timeout) {
+        this.timeout = timeout;
         this.members = List.copyOf(members);
         this.key = key;
     }
@@ -118,6 +128,59 @@ public final class RemoteCluster {
         }
     }
 
+    /** A signed request for the status, which answers a member's greeting. The key may be null. */
+    public static String prove(String greeting, SigningKey key) {
+        if (!greeting.matches(StatusRequest.GREETING + "[0-9a-f]{64}")) {
+            throw new IllegalArgumentException("its challenge is not that of a member");
+        }
+        return StatusRequest.of(StatusRequest.STATUS, greeting, key).line();
+    }
+
+    /**
+     * Lets the members check the key of a third party, who answers a member's greeting with {@link #prove}. Returns why that
+     * key may not read the record, or null.
+     */
+    public static String refusalOf(List<Member> members, UnaryOperator<String> prover) {
+        String refusal = "no member answers";
+        for (Member member : members) {
+            try {
+                MemberAnswer answer = new StatusClient(member, null, MARK_TIMEOUT).send(greeting -> {
+                    StatusRequest request = StatusRequest.parse(prover.apply(greeting));
+                    return request != null && StatusRequest.STATUS.equals(request.verb())
+                            ? request.line()
+                            : StatusRequest.STATUS;
+                });
+                // A member that is catching up may not know a new key, or a revocation.
+                if (answer.status().state() == NodeStatus.State.UP) {
+                    String reason = answer.text(MemberAnswer.REFUSAL);
+                    return reason == null ? null : "it needs a key with the role view (" + reason + ")";
+                }
+                refusal = "the exchange has no leader";
+            } catch (IOException ignored) {
+                // The next member may answer.
+            }
+        }
+        return refusal;
+    }
+
+    /** As of the last status: whether a member that takes part has accepted the key, or has only missed a role. */
+    public boolean knowsKey() {
+        return answers.values().stream()
+                .anyMatch(reply -> reply.answer.status().state() == NodeStatus.State.UP
+                        && (refusal(reply) == null || reply.answer.isRefused(RejectReason.MISSING_ROLE)));
+    }
+
+    /** As of the last status: the state that is furthest from open, among the members that take part. */
+    public SiteState siteState() {
+        return answers.values().stream()
+                .map(Reply::answer)
+                .filter(answer -> answer.status().state() == NodeStatus.State.UP)
+                .flatMap(answer -> Stream.ofNullable(answer.text(MemberAnswer.SITE_STATE)))
+                .map(SiteState::valueOf)
+                .max(Comparator.naturalOrder())
+                .orElse(SiteState.OPEN);
+    }
+
     /** As of the last status; empty before the genesis, or if no member has reported it. */
     public Optional<Identity> identity() {
         return answers.values().stream()
@@ -174,7 +237,7 @@ public final class RemoteCluster {
 
     private Reply ask(Member member, String verb) {
         try {
-            return new Reply(member, new StatusClient(member, key, TIMEOUT).ask(verb), null);
+            return new Reply(member, new StatusClient(member, key, timeout).ask(verb), null);
         } catch (IOException e) {
             return new Reply(member, null, e.getMessage());
         }

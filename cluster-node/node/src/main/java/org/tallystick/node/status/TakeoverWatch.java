@@ -60,6 +60,7 @@ public final class TakeoverWatch implements AutoCloseable {
     public TakeoverWatch(NodeConfig config, Fence fence, NodeLog log) {
         this.config = config;
         this.fence = fence;
+        fence.members(config.members());
         this.log = log;
     }
 

@@ -44,6 +44,7 @@ public final class Reseed {
             moveInto(aside, folder.resolve(HighWaterMarkFormat.FILE_NAME));
             moveInto(aside, folder.resolve(LostLog.FILE_NAME));
             CopyNote.remove(folder);
+            RestorePoint.remove(folder);
             endEmptyStart(folder);
             return aside;
         } catch (IOException e) {

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.agrona.IoUtil;
+import org.tallystick.codecs.InternalApi;
 
 /** The key and certificate in a PKCS #12 file, which may be replaced while the server runs. Thread-safe. */
 public final class ServerCertificate {
@@ -100,7 +101,7 @@ public final class ServerCertificate {
                 folder.resolve("development-tls.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             lock.lock();
             if (!Files.exists(store)) {
-                generate(store);
+                generate(store, DEVELOPMENT_PASSWORD, List.of("localhost", "127.0.0.1", "::1"));
             }
             ServerCertificate loaded = new ServerCertificate(store, DEVELOPMENT_PASSWORD);
             Path pem = folder.resolve(DEVELOPMENT_PEM);
@@ -111,8 +112,9 @@ public final class ServerCertificate {
         }
     }
 
-    /** The JDK has no public class that signs a certificate. */
-    private static void generate(Path store) throws IOException {
+    /** Creates a key store with a self-signed certificate for some names or addresses. The JDK has no public class for that. */
+    @InternalApi
+    public static void generate(Path store, String password, List<String> hosts) throws IOException {
         Path hidden = Files.createTempDirectory(store.getParent(), "tls-");
         try {
             Path fresh = hidden.resolve(DEVELOPMENT_STORE);
@@ -120,13 +122,17 @@ public final class ServerCertificate {
                     Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
                     "-keystore",
                     fresh.toString()));
+            String names = hosts.stream()
+                    .map(host -> (host.matches("[\\d.]+|.*:.*") ? "ip:" : "dns:") + host.replaceAll("[\\[\\]]", ""))
+                    .collect(Collectors.joining(","));
             command.addAll(
                     List.of(("-J-XX:TieredStopAtLevel=1 -genkeypair -storetype PKCS12 -keyalg EC -groupname secp256r1"
-                                    + " -startdate -1d -validity 3650 -dname CN=localhost -ext san=dns:localhost,ip:127.0.0.1,ip:::1"
-                                    + " -storepass " + DEVELOPMENT_PASSWORD)
+                                    + " -startdate -1d -validity 3650 -dname CN=" + hosts.get(0) + " -ext san=" + names
+                                    + " -storepass:env STORE_PASSWORD")
                             .split(" ")));
-            Process keytool =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
+            ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+            builder.environment().put("STORE_PASSWORD", password);
+            Process keytool = builder.start();
             String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (keytool.onExit().join().exitValue() != 0) {
                 throw new IOException("keytool could not create a certificate: " + output.strip());

@@ -82,7 +82,7 @@ public final class SealRoutes implements AutoCloseable {
     private SealFolder seal() {
         if (config.seal() == null) {
             throw new NoProofException(
-                    Reason.NO_SEAL, "this gateway serves no seal; its operator names one with --seal");
+                    Reason.NO_SEAL, "this gateway serves no seal; its operator names one with --seal or --sealer");
         }
         return SealFolder.open(config.seal());
     }
