@@ -29,6 +29,8 @@ class MissingSafeguardsTest {
         "OPENING_CANCELS, no restored order survives the opening, take-over",
         "RETIREMENT, no payment goes out twice, take-over",
         "FENCE_HOLD, no payment goes out twice, take-over",
+        "RESTORE_CHECK, all members open with the newer copy, take-over",
+        "UNUSED_MARK, a restore that never ran retires nobody, take-over",
         "RESTORE_EVENT, no id is issued twice, restore",
         "SHARD_HOLD, money is conserved across shards, ShardTransferRequest"
     })

@@ -142,6 +142,9 @@ class VenueSimulatorTest {
                 "plain restore while OPENING",
                 "crash while CLOSED",
                 "crash while OPENING",
+                "uneven restore",
+                "uneven restore, forced without the newer copy",
+                "unused mark with a higher id",
                 "forged mark",
                 "foreign mark",
                 "stale mark");
@@ -151,6 +154,7 @@ class VenueSimulatorTest {
                 "lost payment repeated",
                 "lost revocation repeated",
                 "opening with restored orders",
+                "member stopped for its restore point",
                 "old site retired");
     }
 

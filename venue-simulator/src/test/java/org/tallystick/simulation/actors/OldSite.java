@@ -10,11 +10,13 @@ import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.types.SiteState;
+import org.tallystick.node.Member;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.access.Fence;
 import org.tallystick.node.access.Fences;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.access.TakeoverMark;
+import org.tallystick.node.storage.RestorePoint;
 import org.tallystick.simulation.checks.ClosedSite;
 import org.tallystick.simulation.checks.CommandCounts;
 import org.tallystick.simulation.venue.Counts;
@@ -41,7 +43,7 @@ final class OldSite {
     private final Venue venue;
     private final long takeoverId;
     private final SavedShard restorePoint;
-    private final Gate gate = new Gate(new AccessConfig(false, List.of(), NODE_KEY), null, warning -> {});
+    private final Gate gate;
     private final Counts sinceRetirement = new Counts();
 
     /** Before the shard is restored. */
@@ -60,10 +62,41 @@ final class OldSite {
                 Violation.require(broken == null, "the old site's record verifies", () -> broken);
             }
         });
+        // A wrong clock can leave the generation ahead. The fence then ignores a true mark with the site's own
+        // addresses.
+        boolean reusesAddresses = takeoverId >= shard.engine().venue().generation();
+        gate = gateOf(shard, reusesAddresses ? NewMembers.ADDRESSES : List.of());
         shard.guard(message -> venue.has(Fix.FENCE_HOLD) && Fences.drops(gate.fence(), message));
-        gate.onRules(shard.engine().venue().genesis());
+    }
+
+    private static Gate gateOf(Shard site, List<Member> members) {
+        Gate gate = new Gate(new AccessConfig(false, List.of(), NODE_KEY), null, warning -> {});
+        gate.fence().members(members);
+        gate.onRules(site.engine().venue().genesis());
         gate.onJoined();
-        gate.fence().onTimer(shard.engine());
+        gate.fence().onTimer(site.engine());
+        return gate;
+    }
+
+    /** A member of the new site still has the signed mark of its first restore. */
+    static void showUnusedMark(Venue venue, Shard site, RestorePoint unused) {
+        TakeoverMark mark = new TakeoverMark(
+                        unused.clusterId(),
+                        unused.takeoverId(),
+                        unused.eventSeq(),
+                        unused.runningHash(),
+                        List.of(),
+                        NewMembers.ADDRESSES,
+                        Map.of())
+                .signedWith(List.of(NODE_KEY));
+        Fence fence = gateOf(site, venue.has(Fix.UNUSED_MARK) ? NewMembers.ADDRESSES : List.of())
+                .fence();
+        Fence.Verdict verdict = fence.judge(mark);
+        Violation.require(
+                !verdict.retires() && !fence.isHolding(),
+                "a restore that never ran retires nobody",
+                () -> mark + " is " + verdict + " by " + fence.stated());
+        venue.counts().fault(mark.id() > fence.stated().takeoverId() ? "unused mark with a higher id" : "unused mark");
     }
 
     private TakeoverMark mark(long clusterId, long id, SigningKey... keys) {
@@ -73,7 +106,7 @@ final class OldSite {
                         restorePoint.eventSeq(),
                         restorePoint.runningHash(),
                         List.of(),
-                        List.of(),
+                        NewMembers.ADDRESSES,
                         Map.of())
                 .signedWith(List.of(keys));
     }

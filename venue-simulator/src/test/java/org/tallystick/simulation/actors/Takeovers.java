@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.tallystick.codecs.MessageLimits;
@@ -20,12 +21,14 @@ import org.tallystick.codecs.types.SiteState;
 import org.tallystick.engine.TradingVenue;
 import org.tallystick.engine.ledger.Asset;
 import org.tallystick.engine.session.Generations;
+import org.tallystick.node.storage.RestorePoint;
 import org.tallystick.simulation.checks.ClosedSite;
 import org.tallystick.simulation.venue.Action;
 import org.tallystick.simulation.venue.Dice;
 import org.tallystick.simulation.venue.Fix;
 import org.tallystick.simulation.venue.Live;
 import org.tallystick.simulation.venue.Part;
+import org.tallystick.simulation.venue.SavedShard;
 import org.tallystick.simulation.venue.Shard;
 import org.tallystick.simulation.venue.Venue;
 import org.tallystick.simulation.venue.Violation;
@@ -48,7 +51,10 @@ public final class Takeovers implements Part {
     /** The references of the withdrawals that the bank has paid. */
     private final Set<Long> paid = new HashSet<>();
 
-    /** Of takeovers, references and request keys. It begins above the references of the {@link Bank}. */
+    /** Of each shard's last takeover, whose mark is in the backup. */
+    private final long[] takeoverIds = new long[2];
+
+    /** Of references and request keys. It begins above the references of the {@link Bank}. */
     private long lastId = 1_000_000;
 
     /** What can happen to a shard's nodes. */
@@ -61,8 +67,9 @@ public final class Takeovers implements Part {
 
     private record Withdrawal(long reference, OperatorCommand command) {}
 
-    /** The withdrawal is the last before the loss. */
-    private record Loss(Shard shard, OldSite old, List<LostWork.Item> work, Withdrawal withdrawal) {}
+    /** The withdrawal is the last before the loss. The unused point is that of a restore that never ran, or null. */
+    private record Loss(
+            Shard shard, OldSite old, List<LostWork.Item> work, Withdrawal withdrawal, RestorePoint unused) {}
 
     public Takeovers(Venue venue, Clients clients, Nodes nodes, Reconciler reconciler, List<Part> actors) {
         this.venue = venue;
@@ -115,6 +122,9 @@ public final class Takeovers implements Part {
             if (isRepeated) {
                 pay(shard, loss.withdrawal);
             }
+            if (loss.unused != null) {
+                OldSite.showUnusedMark(venue, shard, loss.unused);
+            }
             bringBack(loss, dice);
         }
         // No later step may restore a closed site, which none opens, or the old one, which the clients now refuse.
@@ -125,21 +135,56 @@ public final class Takeovers implements Part {
         if (shard.backup() == null || dice.oneIn(3)) {
             shard.backUp();
         }
+        RestorePoint unused = dice.oneIn(3) ? restoreUnevenly(shard, dice) : null;
         Withdrawal last = withdrawal(dice);
         pay(shard, last);
-        long id = newId();
-        Loss loss = new Loss(
-                shard,
-                new OldSite(venue, shard, id),
-                lostWork.get(shard.number()).items(),
-                last);
+        long id = newTakeoverId(shard);
+        OldSite old = new OldSite(venue, shard, id);
+        List<LostWork.Item> work = lostWork.get(shard.number()).items();
         nodes.restore(shard, dice, venue.has(Fix.CLOSED_START) ? id : Generations.PLAIN_RESTORE);
         Violation.require(
                 shard.site() == SiteState.CLOSED || !venue.has(Fix.CLOSED_START),
                 "a takeover starts closed",
                 shard::toString);
         venue.counts().fault("takeover under rules " + shard.rules().version());
-        return loss;
+        // The fence recognises an unused mark by its time, which fails if the old site's clock was ahead of the new
+        // one's.
+        boolean isDatedAhead = unused != null
+                && unused.takeoverId() > id
+                && unused.takeoverId() >= TimeUnit.NANOSECONDS.toMillis(shard.logTimeNs());
+        return new Loss(shard, old, work, last, isDatedAhead ? null : unused);
+    }
+
+    /** Lets the members choose between the backup and a copy with one more increment. Returns the point that never runs. */
+    private RestorePoint restoreUnevenly(Shard shard, Dice dice) {
+        venue.pass(Duration.ofMillis(dice.between(1, 2_000)));
+        RestorePoint older = pointOf(shard, shard.backup());
+        RestorePoint newer = pointOf(shard, shard.save());
+        if (older.equals(new NewMembers(venue, dice, older, newer).start())) {
+            return newer;
+        }
+        shard.backUp();
+        return older;
+    }
+
+    private RestorePoint pointOf(Shard shard, SavedShard copy) {
+        return new RestorePoint(
+                shard.engine().venue().genesis().clusterId(),
+                copy.eventSeq(),
+                copy.runningHash(),
+                copy.position(),
+                takeoverIdOf(shard, copy),
+                true);
+    }
+
+    /** As the restore command chooses for members that restore separately: the copy's time, but above all earlier marks. */
+    private long takeoverIdOf(Shard shard, SavedShard copy) {
+        return Math.max(TimeUnit.NANOSECONDS.toMillis(copy.timeNs()), takeoverIds[shard.number()] + 1);
+    }
+
+    private long newTakeoverId(Shard shard) {
+        takeoverIds[shard.number()] = takeoverIdOf(shard, shard.backup());
+        return takeoverIds[shard.number()];
     }
 
     private void disturb(Shard shard, Dice dice) {
@@ -157,7 +202,8 @@ public final class Takeovers implements Part {
                 }
                 shard.backUp();
 
-                nodes.restore(shard, dice, fault.equals("plain restore") ? Generations.PLAIN_RESTORE : newId());
+                nodes.restore(
+                        shard, dice, fault.equals("plain restore") ? Generations.PLAIN_RESTORE : newTakeoverId(shard));
             }
         }
         venue.counts().fault(fault + " while " + state);

@@ -22,6 +22,10 @@ public enum Fix {
     RETIREMENT,
     /** The old site keeps commands out of its log until its retirement is applied. */
     FENCE_HOLD,
+    /** Members that were restored separately compare their restore points before their first election. */
+    RESTORE_CHECK,
+    /** A site recognises the mark of a restore of its own members that never ran. */
+    UNUSED_MARK,
     /** A derived folder is rebuilt from the backup after a purge. */
     HISTORY_FROM_BACKUP,
     /** The leader keeps the reports that a ring evicts before they are sent. */

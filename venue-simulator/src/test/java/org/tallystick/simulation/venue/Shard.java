@@ -245,7 +245,8 @@ public final class Shard {
         backup.connections().forEach(id -> append(LogEntry.Kind.CONNECTION_CLOSED, id, NOTHING));
     }
 
-    private SavedShard save() {
+    /** What a backup would hold now. */
+    public SavedShard save() {
         return new SavedShard(
                 snapshot,
                 List.copyOf(entries),
