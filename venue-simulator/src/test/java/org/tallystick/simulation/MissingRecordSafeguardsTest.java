@@ -23,6 +23,9 @@ class MissingRecordSafeguardsTest {
     @CsvSource({
         "BACKUP_SETTINGS, REPLICA, RESTORE_KEEPS_AUTHENTICATION",
         "SEAL_GENERATION, SEAL, ONE_TREE_FOR_AN_ORIGIN",
+        "PARTS_ON_EVERY_HOST, HOSTS, RECORD_OUTLIVES_A_HOST",
+        "SHARED_SEAL_KEY, HOSTS, SEALERS_SIGN_ONE_TREE",
+        "PURGE_CONSENT, HOSTS, PURGE_LEAVES_NO_GAP",
         "HISTORY_FROM_BACKUP, GATEWAY, READER_IS_WHOLE_OR_SAYS_SO"
     })
     void shouldFindTheFault(Fix fix, Swarm part, Promise broken) {

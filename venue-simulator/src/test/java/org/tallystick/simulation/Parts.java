@@ -29,6 +29,7 @@ import org.tallystick.simulation.faults.Clocks;
 import org.tallystick.simulation.faults.Outages;
 import org.tallystick.simulation.readers.FixTrading;
 import org.tallystick.simulation.readers.Readers;
+import org.tallystick.simulation.record.Hosts;
 import org.tallystick.simulation.record.Records;
 import org.tallystick.simulation.record.Seals;
 import org.tallystick.simulation.venue.Part;
@@ -88,6 +89,11 @@ final class Parts {
     /** What reads the shards' events, and what keeps their record. */
     private static List<Part> readers(Venue venue) {
         Records records = new Records(venue);
-        return List.of(new FixTrading(venue), new Seals(venue, records), new Readers(venue, records), records);
+        return List.of(
+                new FixTrading(venue),
+                new Seals(venue, records),
+                new Hosts(venue, records),
+                new Readers(venue, records),
+                records);
     }
 }

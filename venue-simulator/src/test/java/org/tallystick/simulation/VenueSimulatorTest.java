@@ -77,12 +77,16 @@ class VenueSimulatorTest {
                 "gateway folder lost",
                 "export folder lost",
                 "seal folder lost",
+                "host lost for a while",
+                "host lost for good",
                 "FIX gateway lost");
         assertOccurred(
                 counts,
                 Counts.OUTCOMES,
                 "purged events read from the backup",
                 "backup merged",
+                "purge with the consent of all hosts",
+                "purge limited by a lagging host",
                 "report sent from the backlog",
                 "scheduled funding after a failover",
                 "scheduled funding after a restart",

@@ -18,7 +18,10 @@ public enum Promise {
     RECORD_VERIFIES,
     RESTORE_KEEPS_AUTHENTICATION,
     PROOFS_VERIFY,
-    ONE_TREE_FOR_AN_ORIGIN;
+    ONE_TREE_FOR_AN_ORIGIN,
+    RECORD_OUTLIVES_A_HOST,
+    SEALERS_SIGN_ONE_TREE,
+    PURGE_LEAVES_NO_GAP;
 
     public final String property = name().toLowerCase(Locale.ROOT).replace('_', ' ');
 

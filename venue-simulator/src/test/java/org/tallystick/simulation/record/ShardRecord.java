@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.tallystick.archive.backup.AttachmentSources;
 import org.tallystick.archive.backup.Attachments;
 import org.tallystick.archive.backup.Backup;
@@ -50,6 +51,7 @@ public final class ShardRecord implements ShardListener {
     private final Scratch scratch;
     private final PlayedNode node;
     private final Dice dice;
+    private UnaryOperator<PurgePlan> purgeLimit = UnaryOperator.identity();
     private int restores;
     private boolean requiresKeys;
     private boolean requiredKeysAtBackup;
@@ -68,6 +70,11 @@ public final class ShardRecord implements ShardListener {
     void requireKeys(boolean areRequired) {
         requiresKeys = areRequired;
         node.startWith(venue.has(Fix.BACKUP_SETTINGS) ? Map.of(REQUIRE_KEYS, Boolean.toString(areRequired)) : Map.of());
+    }
+
+    /** Lets other backups cut down the plan of each purge. */
+    void limitPurges(UnaryOperator<PurgePlan> limit) {
+        purgeLimit = limit;
     }
 
     /** A place for one of the shard's folders, which need not exist. */
@@ -150,9 +157,8 @@ public final class ShardRecord implements ShardListener {
 
     @Override
     public void onPurge(Snapshot oldest) {
-        for (PurgePlan.Removal removal : PurgePlan.ofSources(
-                        List.of(node), backup(), KeptPart.NOTHING, List.of(), JobProgress.NONE)
-                .removals()) {
+        PurgePlan plan = PurgePlan.ofSources(List.of(node), backup(), KeptPart.NOTHING, List.of(), JobProgress.NONE);
+        for (PurgePlan.Removal removal : purgeLimit.apply(plan).removals()) {
             node.purge(removal);
             venue.counts().fault(removal.isLog() ? "log files purged" : "event files purged");
         }

@@ -15,7 +15,8 @@ public enum Swarm {
     GATEWAY(12),
     EXPORT(16),
     FIX(4),
-    SEAL(16);
+    SEAL(16),
+    HOSTS(24);
 
     private static final String FORCED = System.getProperty("tallystick.simulator.parts");
 

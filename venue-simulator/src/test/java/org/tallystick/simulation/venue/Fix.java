@@ -26,6 +26,12 @@ public enum Fix {
     RESTORE_CHECK,
     /** A site recognises the mark of a restore of its own members that never ran. */
     UNUSED_MARK,
+    /** Each host runs a sealer and a backup. */
+    PARTS_ON_EVERY_HOST,
+    /** The sealers of all hosts have one key, from which their salt and origin follow. */
+    SHARED_SEAL_KEY,
+    /** A purge stays within the consent of every host's backup. */
+    PURGE_CONSENT,
     /** A derived folder is rebuilt from the backup after a purge. */
     HISTORY_FROM_BACKUP,
     /** The leader keeps the reports that a ring evicts before they are sent. */
