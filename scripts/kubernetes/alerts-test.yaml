@@ -265,3 +265,14 @@ tests:
           - {labels: '{alertname="TallystickBinaryLogonsFail"}', value: 1}
           - {labels: '{alertname="TallystickBinaryWrongCertificate"}', value: 1}
           - {labels: '{alertname="TallystickBinaryLogonsPileUp"}', value: 1}
+
+  - name: an export that goes on standby, and so loses its lag
+    interval: 1m
+    input_series:
+      - {series: 'tallystick_export_standby', values: 0 0 1x18}
+      - {series: 'tallystick_export_lag_seconds', values: 90 150 stale}
+      - {series: 'tallystick_process_ready', values: 0 0 1x18}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 19m
+        exp_samples: []

@@ -15,6 +15,7 @@
 #   fix_lag_seconds: above 3, the gateway is not ready, and that has a rule.
 #   binary_messages_in_total, binary_messages_out_total, binary_snapshots_total: no value is wrong.
 #   handovers_total, handovers_failed_total, handover_wait_seconds: the backoff bounds them. TallystickLeaderNotAtPreferredSite shows the result.
+#   export_standby: no value is wrong. An export on standby is ready, and reports no lag.
 #   leader: it names the leader. TallystickNoLeader asks for its role.
 #   backup_last_run_timestamp_seconds, backup_last_event, backup_size_bytes, backup_snapshots: no value is wrong.
 #   backup_read_bytes_total, backup_written_bytes_total: no value is wrong.
