@@ -74,6 +74,17 @@ has 1 'protocol: TCP, port: 9880' all
 has 1 'sizeLimit: 1232Mi' all
 has 0 subPath all
 
+has 1 'args: \["gateway",.*"--sealer=0=ex-record-0.default.svc.cluster.local:20080"' default
+has 1 'args: \["gateway",.*"--sealer=0=ex-record-0\..*"--sealer=1=ex-record-1\.' all
+has 2 'args: \["seal",.*"--listen=0.0.0.0:20080"' all
+has 2 'name: seal, port: 20080' all
+has 1 'protocol: TCP, port: 20080' all
+for value in seal.enabled=false gateway.enabled=false gateway.proofs=false 'gateway.extraArgs={--seal=/mnt/seal}' \
+    'gateway.extraArgs={--seal,/mnt/seal}' 'gateway.extraArgs={--sealer=elsewhere:1}'; do
+    render no-proofs --set "$value"
+    has 0 20080 no-proofs
+done
+
 helm template ex "$chart" "${key[@]}" --set binary.enabled=true,binary.allowPlain=true --show-only templates/binary.yaml >"$out/binary.yaml"
 has 1 '"--allow-plain"' binary
 has 0 secret binary
@@ -105,6 +116,9 @@ refuses node.replicas ex "$chart" "${key[@]}" --set "$zones,node.replicas=1"
 
 render restore --set restore.id=drill,backup.shared=true
 has 0 take-over restore
+# Restored members compare their restore points before any is ready. The second Service is the sealer's.
+has 1 'podManagementPolicy: Parallel' restore
+has 2 'publishNotReadyAddresses: true' restore
 has 1 'mountPath: /restore, readOnly: true' restore
 has 1 'claimName: "ex-backup-0"' restore
 render takeover --set "$zones,shards=2,restore.id=fire,restore.takeOver=true,restore.shards={1}" --set-json 'restore.claim="copy-{shard}"'
@@ -122,6 +136,7 @@ chart=$out/reused render reused
 has 1 '"--participant=OPERATOR","--client=gateway","--roles=admin,view,trade,risk,market,money"' reused
 has 0 register-gateway reused
 has 0 9880 reused
+has 1 'args: \["gateway",.*"--sealer=0=' reused
 has 2 'preStop: .*sleep, "10"' reused
 
 for name in gateway fix; do

@@ -9,7 +9,9 @@ import time
 from .api import Json
 
 
-def get(address: str, port: int, path: str, seconds: float = 5, is_tls: bool = False) -> tuple[int, str]:
+def get(
+    address: str, port: int, path: str, seconds: float = 5, is_tls: bool = False, host: str = ""
+) -> tuple[int, str]:
     """The status and the body, or 0 and the reason."""
     connection = http.client.HTTPConnection(address, port, timeout=seconds)
     if is_tls:
@@ -18,7 +20,7 @@ def get(address: str, port: int, path: str, seconds: float = 5, is_tls: bool = F
         tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE
         connection = http.client.HTTPSConnection(address, port, timeout=seconds, context=tls)
     try:
-        connection.request("GET", path)
+        connection.request("GET", path, headers={"Host": host} if host else {})
         response = connection.getresponse()
         return response.status, response.read().decode()
     except (OSError, http.client.HTTPException) as failure:

@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Callable
 from pathlib import Path
 
-from . import control_plane, names, network, volumes
+from . import control_plane, names, network, probes, volumes
 from .api import Api, Json, RefusedError, is_ready
 from .kubelet import Kubelet
 from .load import BinaryLoad, HttpLoad, Load
@@ -33,6 +33,7 @@ def run(folder: Path, port: int, shards: int, values: list[Path]) -> None:
     try:
         trial.step("install the chart", lambda: trial.install(values))
         trial.step("make the first trade", trial.trade)
+        trial.step("ask each gateway for the seal", trial.ask_for_seal)
         trial.step("call from a pod without the client's label", trial.call_as_stranger)
         trial.step("start the load", trial.start_load)
         trial.step("no fault", lambda: time.sleep(5))
@@ -93,6 +94,17 @@ class Trial:
             self._release.tally(*f"order sell 100 {symbol} at 10.05 --as ALICE".split())
             answer = self._release.tally(*f"order buy 100 {symbol} at 10.05 --as BOB".split())
             require("bought 100 at 10.05" in answer, f"no trade: {answer}")
+
+    def ask_for_seal(self) -> str:
+        def have_checkpoints() -> bool:
+            addresses = [pod["status"]["podIP"] for pod in self._release.pods("gateway") if is_ready(pod)]
+            queries = [f"?shard={shard}" for shard in range(len(self._symbols))] if self._shard else [""]
+            paths = [f"/api/v1/seal/checkpoint{query}" for query in queries]
+            answers = [probes.get(each, 8080, path, host=f"{GATEWAY}:8080") for each in addresses for path in paths]
+            return {status for status, _ in answers} == {200}
+
+        wait_for("a checkpoint at every gateway", have_checkpoints)
+        return "each has a checkpoint"
 
     def call_as_stranger(self) -> str:
         enter = self._release.enter(self._release.start_client("stranger", {}))

@@ -62,6 +62,7 @@ node:
   # How long a new node must be ready before an update stops the next. Keep it above the time for which
   # the cluster caches DNS answers, usually 30 s, so that all members and clients know its new address.
   minReadySeconds: 45
+  # A leader hands over before it stops, for at most 10 s. With `snapshotOnStop`, a snapshot comes first.
   terminationGracePeriodSeconds: 60
   nodeSelector: {}
   tolerations: []
@@ -80,6 +81,8 @@ gateway:
   # Silences the warning about a LoadBalancer or NodePort without tlsSecret. So does an https `url` with trustedProxies.
   allowPlain: false
   trustedProxies: []
+  # Copies the seal from the sealers, to serve proofs. Turn it off for an image whose gateway lacks --sealer.
+  proofs: true
   # Only for a restore by release 0.2.0, which is not in the log: its time, such as "2026-03-01T09:30:00Z".
   restoredAt: ""
   # How long a stopping pod keeps serving, while load balancers remove it.

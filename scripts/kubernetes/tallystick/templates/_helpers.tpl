@@ -63,6 +63,16 @@ a member of another shard. So no two shards have the same ports.
 {{- end -}}
 {{- end }}
 
+{{/*
+The port at which gateways copy the seal from the sealers. Empty if they do not, as when gateway.extraArgs names another
+source. It takes the chart's context.
+*/}}
+{{- define "tallystick.sealerPort" -}}
+{{- $gateway := .Values.gateway -}}
+{{- $hasOwnSource := regexMatch `"--seal(er)?[="]` (toJson $gateway.extraArgs) -}}
+{{- if and .Values.seal.enabled $gateway.enabled (dig "proofs" true $gateway) (not $hasOwnSource) }}20080{{ end -}}
+{{- end }}
+
 {{/* The shard file of a part: with its own shard, so that a new shard does not restart it, or else with all. */}}
 {{- define "tallystick.shardFile" -}}
 {{- range $shard := hasKey . "shard" | ternary (list .shard) (until (int .root.Values.shards)) }}

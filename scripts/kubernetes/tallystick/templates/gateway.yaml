@@ -17,6 +17,12 @@
 {{- with $values.restoredAt }}
 {{- $args = append $args (printf "--restored-at=%s" .) }}
 {{- end }}
+{{- with $port := include "tallystick.sealerPort" $ }}
+{{- range $shard := until (int $.Values.shards) }}
+{{- $sealer := include "tallystick.host" (dict "root" $ "component" "record" "shard" $shard) }}
+{{- $args = append $args (printf "--sealer=%d=%s:%s" $shard $sealer $port) }}
+{{- end }}
+{{- end }}
 {{- $_ := set $part "args" $args }}
 {{ include "tallystick.deployment" $part }}
       {{- include "tallystick.antiAffinity" $part | nindent 6 }}

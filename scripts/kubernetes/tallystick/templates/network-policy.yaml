@@ -53,6 +53,14 @@ spec:
       ports:
         - {protocol: TCP, port: 20009}
         - {protocol: UDP, port: 20009}
+{{- with include "tallystick.sealerPort" $ }}
+---
+{{ include "tallystick.policy" (dict "root" $ "component" "record") }}
+    - from:
+        {{- include "tallystick.peer" (dict "root" $ "component" "gateway") | nindent 8 }}
+      ports:
+        - {protocol: TCP, port: {{ . }}}
+{{- end }}
 {{- range $component, $port := dict "gateway" 8080 "fix" 9878 "binary" 9880 }}
 {{- if (get $.Values $component | default dict).enabled }}
 ---

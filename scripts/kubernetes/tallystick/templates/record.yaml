@@ -1,5 +1,6 @@
 {{- $backup := .Values.backup }}
 {{- $seal := .Values.seal }}
+{{- $sealerPort := include "tallystick.sealerPort" . }}
 {{- if or $backup.enabled $seal.enabled }}
 {{- range $shard := until (int .Values.shards) }}
 {{- $part := dict "root" $ "component" "record" "shard" $shard "values" dict "hasClaim" true }}
@@ -38,12 +39,16 @@
         {{- $args := list "seal" "run" "--follow" $members "--key=/keys/reader.key" "--seal=/data/seal" "--signing-key=/keys/seal.key" }}
         {{- $args = concat $args (list (printf "--name=%s" $seal.name) "--metrics=0.0.0.0:9101" "--open-network") }}
         {{- if $backup.enabled }}{{ $args = append $args "--backup=/backup/backup" }}{{ end }}
+        {{- with $sealerPort }}{{ $args = append $args (printf "--listen=0.0.0.0:%s" .) }}{{ end }}
         - {{ include "tallystick.container" (dict "root" $ "container" "seal" "data" "seal" "values" $seal "args" $args) | indent 10 | trim }}
             {{- if $backup.enabled }}
             - {name: backup, mountPath: /backup, readOnly: true}
             {{- end }}
           ports:
             - {name: seal-metrics, containerPort: 9101}
+            {{- with $sealerPort }}
+            - {name: seal, containerPort: {{ . }}}
+            {{- end }}
           {{- include "tallystick.probes" (dict "port" "seal-metrics") | nindent 10 }}
         {{- end }}
       volumes:
@@ -53,6 +58,20 @@
         - {name: {{ $name }}, persistentVolumeClaim: {claimName: {{ include "tallystick.name" (dict "root" $ "component" $name "shard" $shard) }}}}
         {{- end }}
         {{- end }}
+{{- if $sealerPort }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  {{- include "tallystick.metadata" $part | nindent 2 }}
+spec:
+  # A backup that is not ready must not keep the seal from the gateways.
+  publishNotReadyAddresses: true
+  selector:
+    {{- include "tallystick.selector" $part | nindent 4 }}
+  ports:
+    - {name: seal, port: {{ $sealerPort }}}
+{{- end }}
 {{- range $name := list "backup" "seal" }}
 {{- if (get $.Values $name).enabled }}
 ---
