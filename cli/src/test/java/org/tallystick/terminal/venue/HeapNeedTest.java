@@ -30,8 +30,8 @@ final class HeapNeedTest {
             BINARY | scripts/kubernetes/tallystick/values.yaml | \\nbinary:(\\n .*){0,5}\\n  heap: %s
             FEED   | scripts/kubernetes/tallystick/values.yaml | \\nfeed:(\\n .*){0,5}\\n  heap: %s
             FEED   | compose.yaml                              | \\["feed".*\\n.*\\n.*-Xmx%s
-            FEED   | docs/operating/install.md                 | -Xmx%s.*\\n.*tally feed
-            BINARY | docs/operating/install.md                 | -Xmx%s.*\\n.*\\n.*tally binary
+            FEED   | docs/reference/units.md                   | -Xmx%s.*\\n.*tally feed
+            BINARY | docs/reference/units.md                   | -Xmx%s.*\\n.*\\n.*tally binary
             """)
     void shouldBeTheDefaultEverywhere(PartKind kind, String file, String pattern) throws IOException {
         Pattern expected = Pattern.compile(pattern.formatted(kind.heap.byDefault(1)));

@@ -177,7 +177,7 @@ final class VenueUnitsTest {
     void shouldBeRatedFourOrBetterAlsoInTheManual() throws Exception {
         assumeInstalled("systemd-analyze");
         install();
-        String manual = Files.readString(ROOT.resolve("docs/operating/install.md"));
+        String manual = Files.readString(ROOT.resolve("docs/reference/units.md"));
         String shown = manual.substring(manual.indexOf("[Unit]"), manual.indexOf("[Install]"));
         assertTrue(shown.contains(VenueUnitsCommand.SANDBOX));
         Files.writeString(dir.resolve("units/manual.service"), shown);

@@ -2,11 +2,14 @@ package org.tallystick.terminal.web;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import quickfix.ApplicationAdapter;
 import quickfix.ConfigError;
 import quickfix.DefaultMessageFactory;
@@ -34,7 +37,7 @@ import quickfix.field.Text;
 import quickfix.field.TransactTime;
 
 /** One session of an unchanged QuickFIX/J initiator with failover addresses. It notes what reaches its application. */
-final class StockFixClient extends ApplicationAdapter implements AutoCloseable {
+public final class StockFixClient extends ApplicationAdapter implements AutoCloseable {
     /** What a client and the exchange's record both know of a report. */
     record Report(String clOrdId, char execType, long cumQty, long leavesQty) {}
 
@@ -47,7 +50,7 @@ final class StockFixClient extends ApplicationAdapter implements AutoCloseable {
     /** The Text(58) of each report that has one. */
     final List<String> texts = new CopyOnWriteArrayList<>();
 
-    final AtomicInteger accepted = new AtomicInteger();
+    public final AtomicInteger accepted = new AtomicInteger();
     final AtomicInteger filled = new AtomicInteger();
     final AtomicInteger logons = new AtomicInteger();
     final AtomicInteger resentReports = new AtomicInteger();
@@ -57,6 +60,26 @@ final class StockFixClient extends ApplicationAdapter implements AutoCloseable {
     private final Session session;
 
     StockFixClient(String compId, String token, int port, int otherPort) throws ConfigError {
+        this(compId, token, List.of("127.0.0.1:" + port, "127.0.0.1:" + otherPort), "HeartBtInt=30");
+    }
+
+    /** For the default port of each host, and a venue's self-signed certificate. Short heartbeats reveal a dead host. */
+    public static StockFixClient overTls(
+            String compId, String token, List<String> hosts, Path trustStore, String password) throws ConfigError {
+        return new StockFixClient(
+                compId, token, hosts.stream().map(host -> host + ":9878").toList(), """
+                HeartBtInt=2
+                SocketConnectTimeout=2
+                SocketUseSSL=Y
+                SocketKeyStore=%s
+                SocketKeyStorePassword=%s
+                SocketTrustStore=%1$s
+                SocketTrustStorePassword=%2$s
+                """.formatted(
+                                trustStore, password));
+    }
+
+    private StockFixClient(String compId, String token, List<String> addresses, String more) throws ConfigError {
         String settings = """
                 [SESSION]
                 ConnectionType=initiator
@@ -64,15 +87,18 @@ final class StockFixClient extends ApplicationAdapter implements AutoCloseable {
                 SenderCompID=%s
                 TargetCompID=TALLYSTICK
                 LogonTag=554=%s
-                SocketConnectHost=127.0.0.1
-                SocketConnectPort=%d
-                SocketConnectHost1=127.0.0.1
-                SocketConnectPort1=%d
                 NonStopSession=Y
-                HeartBtInt=30
                 ReconnectInterval=1
                 LogonTimeout=30
-                """.formatted(compId, token, port, otherPort);
+                %s
+                """.formatted(compId, token, more)
+                + IntStream.range(0, addresses.size())
+                        .mapToObj(i -> "SocketConnectHost%1$s=%2$s%nSocketConnectPort%1$s=%3$s%n"
+                                .formatted(
+                                        i == 0 ? "" : i,
+                                        addresses.get(i).split(":")[0],
+                                        addresses.get(i).split(":")[1]))
+                        .collect(Collectors.joining());
         SessionSettings parsed =
                 new SessionSettings(new ByteArrayInputStream(settings.getBytes(StandardCharsets.US_ASCII)));
         initiator = new SocketInitiator(
@@ -82,7 +108,7 @@ final class StockFixClient extends ApplicationAdapter implements AutoCloseable {
     }
 
     /** Without a connection, QuickFIX/J keeps the order until a gateway asks for its number. */
-    void order(String clOrdId, char side, int quantity) {
+    public void order(String clOrdId, char side, int quantity) {
         Message order = new Message();
         order.getHeader().setString(MsgType.FIELD, MsgType.ORDER_SINGLE);
         order.setString(ClOrdID.FIELD, clOrdId);
