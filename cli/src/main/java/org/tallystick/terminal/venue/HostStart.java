@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.node.Member;
 import org.tallystick.node.local.DetachedJvm;
@@ -82,12 +83,22 @@ final class HostStart {
         boolean isWaiting = self != null && self.state() == NodeStatus.State.WAITING;
         boolean hasStarted = own == null || isWaiting || self != null && self.state() == NodeStatus.State.ELECTION;
         needsOthers = !hasLeader && hasStarted && silent.size() > (isWaiting || own == null ? 0 : nodes.size() / 2);
-        OtherHosts others = new OtherHosts(venue);
-        obstacle = (hasLeader ? own.title() + " does not take part" : "the exchange has no leader")
-                + silent.stream()
-                        .map(node -> "; it lacks " + others.describe(shard, node))
-                        .collect(Collectors.joining())
-                + (self == null || self.warning() == null ? "" : "; " + own.name() + ": " + self.warning());
+        List<Member> members = venue.members(shard);
+        Stream<String> absence = silent.stream()
+                .filter(node -> node.id() < members.size())
+                .map(node -> members.get(node.id()).toString())
+                .reduce((one, other) -> one + " and " + other)
+                .map(addresses -> "no answer from " + addresses)
+                .stream();
+        obstacle = needsOthers
+                ? absence.collect(Collectors.joining())
+                : Stream.of(
+                                Stream.of(
+                                        hasLeader ? own.title() + " does not take part" : "the exchange has no leader"),
+                                absence,
+                                Stream.ofNullable(self == null ? null : self.warning()))
+                        .flatMap(words -> words)
+                        .collect(Collectors.joining("; "));
     }
 
     /** Whether the exchange knows the keys of this host's parts. */

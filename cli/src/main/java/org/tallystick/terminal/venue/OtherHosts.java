@@ -119,7 +119,7 @@ record OtherHosts(Venue venue) {
         return Optional.empty();
     }
 
-    String describe(int shard, NodeStatus node) {
+    private String describe(int shard, NodeStatus node) {
         List<String> hosts = venue.file.hosts.of(PartKind.NODE);
         return "node-" + node.id() + (node.id() < hosts.size() ? " on " + hosts.get(node.id()) : "")
                 + (node.state() == NodeStatus.State.UNREACHABLE

@@ -165,6 +165,9 @@ final class VenueInitCommand extends VenueJob {
     private String text() {
         String template = values.containsKey(VenueHosts.KEY)
                 ? TEMPLATE.replaceFirst("# hosts = [^#]*", "hosts = off ")
+                        .replaceFirst("TLS at ports .*", "SBE over TLS")
+                        .replaceFirst(
+                                "# feeds = .*\n# metrics = .*", "# seal.hosts = 10.0.0.1, 10.0.0.2 # default: all")
                 : TEMPLATE;
         Map<String, String> left = new LinkedHashMap<>(values);
         StringBuilder text = new StringBuilder(Pattern.compile("(?m)^(.+?) = (\\S+) (#.*)")

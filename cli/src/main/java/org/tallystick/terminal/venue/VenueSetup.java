@@ -188,10 +188,11 @@ final class VenueSetup {
         Set<String> listed = new TreeSet<>(Files.exists(file) ? Files.readAllLines(file) : List.of());
         for (String symbol : venue.file.instruments) {
             if (listed.add(symbol)) {
-                say.accept(
-                        desk.add("instrument add", symbol)
-                                ? "added the instrument " + symbol
-                                : symbol + " exists already");
+                if (desk.add("instrument add", symbol)) {
+                    say.accept("added the instrument " + symbol);
+                } else if (!venue.isSpread()) {
+                    say.accept(symbol + " exists already");
+                }
                 AtomicFile.ownerOnly(file)
                         .forced()
                         .write(String.join("\n", listed).getBytes(StandardCharsets.US_ASCII));

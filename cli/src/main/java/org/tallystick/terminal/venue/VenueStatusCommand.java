@@ -53,9 +53,7 @@ final class VenueStatusCommand extends VenueJob {
                 venue.isSpread() ? hostWarnings(venue, notes.join(), watch.sealWarnings(parts)) : List.of();
         List<String> troubled = parts.stream()
                 .filter(each -> !each.isUp())
-                .map(each -> PartStatus.UNKNOWN.equals(each.state())
-                        ? each.part().host()
-                        : each.part().title())
+                .map(each -> venue.isSpread() ? each.part().host() : each.part().name())
                 .distinct()
                 .toList();
         String state = isDown

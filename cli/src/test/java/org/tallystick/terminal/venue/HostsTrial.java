@@ -83,7 +83,7 @@ public final class HostsTrial {
         awaitAllUp();
         machines.quietly(Machines.DESK, "scp " + FIRST + ":venue/self-signed.pem .")
                 .done();
-        machines.follow("`customer` prints").says("\"filled\"");
+        machines.follow("`customer` prints").says("\"price\":\"10.05\"");
         machines.follow("## The firewall");
     }
 
