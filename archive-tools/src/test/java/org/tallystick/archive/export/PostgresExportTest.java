@@ -15,6 +15,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,7 @@ import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.store.OldStores;
 import org.tallystick.archive.store.RowStore;
+import org.tallystick.archive.store.StoreLock;
 import org.tallystick.archive.store.StoredTakeovers;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
@@ -45,12 +47,19 @@ final class PostgresExportTest extends StoreExportContract {
     void shouldRefuseASchemaThatAnotherFeeds() {
         try (RowStore other = RowStore.at(address())) {
             other.open(ExportOptions.ALL);
+            String holder = StoreLock.holderOf(address()).orElseThrow();
             String impatient = address() + "&options=-c%20lock_timeout=100";
 
             ExportException failure = assertThrows(ExportException.class, () -> export(impatient, ExportOptions.ALL));
 
             assertTrue(
-                    failure.getMessage().endsWith("is being fed by another process: only one at a time can do that"));
+                    failure.getMessage()
+                            .endsWith("is being fed by another process (" + holder
+                                    + "): only one at a time can do that"),
+                    failure::getMessage);
+            assertTrue(holder.matches("backend \\d+ for [\\d.:]+, connected since 20.*"), holder);
+            assertTrue(StoreLock.isOutOfReach(failure));
+            assertEquals(Optional.empty(), StoreLock.holderOf(newAddress()));
         }
         export(address(), ExportOptions.ALL);
         assertClean(address());

@@ -25,7 +25,7 @@ public final class StoreLock {
             SELECT set_config(name, wanted, false)
             FROM pg_settings JOIN (VALUES ('tcp_keepalives_idle', '10'), ('tcp_keepalives_interval', '5'),
                 ('tcp_keepalives_count', '3'), ('tcp_user_timeout', '25000')) AS own(name, wanted) USING (name)
-            WHERE source = 'default' OR CAST(reset_val AS INTEGER) = 0""";
+            WHERE source = 'default' OR reset_val = '0'""";
 
     private static final String HOLDER = """
             SELECT concat('backend ', pid, ' for ' || host(client_addr), ', connected since ' || date_trunc('second', backend_start))
