@@ -18,7 +18,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -27,8 +29,10 @@ import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.tallystick.archive.proof.GrowingTree;
+import org.tallystick.archive.proof.NoProofException;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.proof.SealGenerations;
+import org.tallystick.archive.proof.SealOrigin;
 import org.tallystick.archive.proof.SealState;
 import org.tallystick.client.seal.SealKey;
 import org.tallystick.codecs.internal.AtomicFile;
@@ -50,10 +54,16 @@ public final class SealMirror implements AutoCloseable {
     private final UnaryOperator<String> prover;
     private final Consumer<String> log;
     private final FileChannel lock;
+    private final Thread thread;
+
+    /** The failure that was last logged for each sealer, until that sealer serves again. */
+    private final Map<InetSocketAddress, String> told = new HashMap<>();
+
     private boolean hasLock;
     private long heardNs = System.nanoTime();
     private DataInputStream in;
     private DataOutputStream out;
+    private volatile Socket connection;
     private volatile String warning;
     private volatile boolean isClosed;
 
@@ -70,7 +80,8 @@ public final class SealMirror implements AutoCloseable {
         this.prover = prover;
         this.log = log;
         lock = FileChannel.open(home.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        Daemons.named("seal-mirror").newThread(this::run).start();
+        thread = Daemons.named("seal-mirror").newThread(this::run);
+        thread.start();
     }
 
     /** The seal's directory, which exists from the first complete copy on. */
@@ -100,14 +111,17 @@ public final class SealMirror implements AutoCloseable {
                 // A sealer ends each connection after a minute.
                 if (heardNs == before) {
                     next = (next + 1) % sealers.size();
-                    onFailure(sealer.getHostString() + ":" + sealer.getPort() + ": "
-                            + Objects.requireNonNullElse(e.getMessage(), "it has closed the connection"));
+                    onFailure(sealer, Objects.requireNonNullElse(e.getMessage(), "it has closed the connection"));
                 }
             }
         }
     }
 
-    private void onFailure(String why) {
+    private void onFailure(InetSocketAddress sealer, String reason) {
+        String why = sealer.getHostString() + ":" + sealer.getPort() + ": " + reason;
+        if (!why.equals(told.put(sealer, why)) && !isClosed) {
+            log.accept("nothing is copied from the sealer at " + why);
+        }
         if (System.nanoTime() - heardNs > WARNING_NS && !isClosed) {
             String text = "no sealer gives new checkpoints, so new fills get no proofs. The last was " + why;
             if (warning == null) {
@@ -119,6 +133,7 @@ public final class SealMirror implements AutoCloseable {
 
     private void follow(InetSocketAddress sealer) throws IOException {
         try (Socket socket = new Socket()) {
+            connection = socket;
             socket.connect(new InetSocketAddress(sealer.getHostString(), sealer.getPort()), CONNECT_TIMEOUT_MS);
             socket.setSoTimeout(SealServer.TIMEOUT_MS);
             socket.setTcpNoDelay(true);
@@ -129,6 +144,7 @@ public final class SealMirror implements AutoCloseable {
                 renew();
                 heardNs = System.nanoTime();
                 warning = null;
+                told.remove(sealer);
                 pause();
             }
         }
@@ -153,12 +169,26 @@ public final class SealMirror implements AutoCloseable {
         SealFolder own = usable(folder());
         if (own != null && own.checkpoint().origin().equals(origins.get(0))) {
             copy(origins.get(0), folder());
-        } else if (own != null
-                && !origins.contains(own.checkpoint().origin())
-                && new SealGenerations(own).find(origins.get(0)) != null) {
+            return;
+        }
+        if (own != null && !origins.contains(own.checkpoint().origin())) {
+            requireSuccessor(own, origins);
+        }
+        replace(origins);
+    }
+
+    /** A sealer that has lost its directory lacks the copy's generation, and must still be a later one of the same seal. */
+    private void requireSuccessor(SealFolder own, List<String> origins) throws IOException {
+        SealGenerations kept = new SealGenerations(own);
+        SealOrigin ours = own.state().origin();
+        SealOrigin theirs = SealOrigin.parse(origins.get(0));
+        boolean hasSameId = ours.id() != null && ours.id().equals(theirs.id());
+        if (!hasSameId && origins.stream().noneMatch(origin -> kept.find(origin) != null)) {
+            throw new IOException("it signs another seal, " + theirs + ", and this gateway's copy is of " + ours
+                    + ". If that sealer is right, delete " + folder());
+        }
+        if (theirs.generation() <= ours.generation() || kept.find(origins.get(0)) != null) {
             throw new IOException("it has not followed the last restore");
-        } else {
-            replace(origins);
         }
     }
 
@@ -225,6 +255,11 @@ public final class SealMirror implements AutoCloseable {
                     throw new IOException("its checkpoint is older than this gateway's");
                 }
                 if (before != null && response.state.size() == before.size()) {
+                    if (!Arrays.equals(
+                            response.state.checkpoint().root(),
+                            before.checkpoint().root())) {
+                        throw otherTree(target);
+                    }
                     requireProgress(before, target);
                     return;
                 }
@@ -236,7 +271,7 @@ public final class SealMirror implements AutoCloseable {
             } while (!response.isComplete);
             hashes.force(false);
             paths.force(false);
-            publish(target, response, pathsEnd / SealFolder.PATH_LENGTH, before == null);
+            publish(target, response, pathsEnd / SealFolder.PATH_LENGTH, before);
         }
     }
 
@@ -249,9 +284,9 @@ public final class SealMirror implements AutoCloseable {
         }
     }
 
-    private static void publish(Path target, Response response, long paths, boolean isNew) throws IOException {
+    private static void publish(Path target, Response response, long paths, SealState before) throws IOException {
         SealState state = response.state;
-        if (isNew) {
+        if (before == null) {
             AtomicFile.ownerOnly(target.resolve(SealFolder.PUBLIC_KEY)).forced().write(response.publicKey);
             AtomicFile.ownerOnly(target.resolve(SealFolder.SALT)).forced().write(response.salt);
         }
@@ -261,13 +296,33 @@ public final class SealMirror implements AutoCloseable {
         if (SealState.checkOf(copy.salt()) != state.saltCheck()
                 || !Arrays.equals(
                         new GrowingTree(state.size(), copy::stored, state.openHashes()).root(),
-                        state.checkpoint().root())) {
-            throw new IOException("its tree does not continue this gateway's copy in " + target);
+                        state.checkpoint().root())
+                || before != null && !continues(copy, before)) {
+            throw otherTree(target);
         }
         AtomicFile.ownerOnly(target.resolve(SealFolder.STATE))
                 .write(copy.state().bytes());
         AtomicFile.ownerOnly(target.resolve(SealFolder.CHECKPOINT))
                 .write(state.checkpoint().text().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Of a tile that has become full, only the part up to a size that the sealer has noted can be compared without events. */
+    private static boolean continues(SealFolder copy, SealState before) {
+        long tileBegin = before.size() / GrowingTree.TILE * GrowingTree.TILE;
+        long size = copy.state().size() < tileBegin + GrowingTree.TILE
+                ? before.size()
+                : tileBegin + Math.max(0, copy.signedSizesAt(before.size()).length() - 1);
+        try {
+            return size == 0
+                    || copy.consistency(size, null)
+                            .leadsFrom(new GrowingTree(size, copy::stored, before.openHashes()).root());
+        } catch (NoProofException e) {
+            return false;
+        }
+    }
+
+    private static IOException otherTree(Path target) {
+        return new IOException("its tree does not continue this gateway's copy in " + target);
     }
 
     private record Response(
@@ -308,9 +363,17 @@ public final class SealMirror implements AutoCloseable {
         return end + bytes.length;
     }
 
+    /** Keeps the lock until the last write has ended, because another gateway may then write the copy. */
     @Override
     public void close() {
         isClosed = true;
+        CloseHelper.quietClose(connection);
+        LockSupport.unpark(thread);
+        try {
+            thread.join(SealServer.TIMEOUT_MS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         CloseHelper.quietClose(lock);
     }
 }

@@ -35,8 +35,8 @@ public final class SealServer implements AutoCloseable {
     /** The most bytes of each of the two growing files in one response. */
     static final int CHUNK = 1 << 20;
 
-    /** The oldest connection beyond this limit is closed, so idle connections cannot keep a gateway out. */
-    private static final int MAX_CONNECTIONS = 64;
+    /** Of connections that have not proved a key, and again of those that have. Beyond it, the oldest is closed. */
+    static final int MAX_CONNECTIONS = 64;
 
     /** A client proves its key again after this time, so that a revocation takes effect. */
     private static final long LIFETIME_NS = TimeUnit.MINUTES.toNanos(1);
@@ -44,7 +44,8 @@ public final class SealServer implements AutoCloseable {
     private final Path folder;
     private final Doorman doorman;
     private final ServerSocket listener = new ServerSocket();
-    private final Deque<Socket> connections = new ConcurrentLinkedDeque<>();
+    private final Deque<Socket> strangers = new ConcurrentLinkedDeque<>();
+    private final Deque<Socket> admitted = new ConcurrentLinkedDeque<>();
 
     /** Checks the key of a client. */
     @FunctionalInterface
@@ -74,14 +75,18 @@ public final class SealServer implements AutoCloseable {
         while (!listener.isClosed()) {
             try {
                 Socket socket = listener.accept();
-                connections.add(socket);
-                if (connections.size() > MAX_CONNECTIONS) {
-                    CloseHelper.quietClose(connections.poll());
-                }
+                add(socket, strangers);
                 Daemons.named("seal-client").newThread(() -> serve(socket)).start();
             } catch (IOException e) {
                 SealMirror.pause();
             }
+        }
+    }
+
+    private void add(Socket socket, Deque<Socket> connections) {
+        connections.add(socket);
+        if (connections.size() > MAX_CONNECTIONS || listener.isClosed()) {
+            CloseHelper.quietClose(listener.isClosed() ? socket : connections.poll());
         }
     }
 
@@ -93,6 +98,9 @@ public final class SealServer implements AutoCloseable {
             DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
             out.writeUTF(GREETING);
             String refusal = doorman.refusal(challenge -> ask(challenge, in, out));
+            if (refusal == null && strangers.remove(socket)) {
+                add(socket, admitted);
+            }
             // An empty challenge ends the logon, and an empty refusal admits the client.
             out.writeUTF("");
             out.writeUTF(refusal == null ? "" : refusal);
@@ -105,7 +113,8 @@ public final class SealServer implements AutoCloseable {
         } catch (IOException | UncheckedIOException | IllegalStateException ignored) {
             // The client has gone, or the sealer is changing generations. A mirror connects again.
         } finally {
-            connections.remove(socket);
+            strangers.remove(socket);
+            admitted.remove(socket);
         }
     }
 
@@ -175,6 +184,7 @@ public final class SealServer implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.quietClose(listener);
-        connections.forEach(CloseHelper::quietClose);
+        strangers.forEach(CloseHelper::quietClose);
+        admitted.forEach(CloseHelper::quietClose);
     }
 }

@@ -29,8 +29,9 @@ import org.tallystick.codecs.schema.Names;
  * checkpoint costs disk space forever, so blocks in which nothing else happened share one checkpoint a minute. It
  * follows a restored exchange into a new generation.
  *
- * <p>The record alone decides which blocks get a checkpoint. So each of several sealers can extend the others' checkpoints
- * without reading events, also those of a time in which it was down.
+ * <p>The record alone decides which blocks are due for a checkpoint. So each of several sealers can extend the others'
+ * checkpoints at those blocks without reading events, also those of a time in which it was down. A checkpoint elsewhere, such as
+ * that of a sealer's stop, needs the events of one tile.
  */
 public final class Sealer {
     private static final long LEAST_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -99,6 +100,8 @@ public final class Sealer {
         position = place.position();
         logTimeNs = timeNs;
         blockTimeNs = timeNs;
+        // The place may be inside a block, whose end another sealer signs.
+        isBlockActive = true;
         frames.continueAt(place.nextSeq(), place.runningHash());
     }
 
