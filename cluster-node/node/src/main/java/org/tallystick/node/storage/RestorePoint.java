@@ -40,7 +40,7 @@ public record RestorePoint(
         /** Empty if the node was not restored separately, or by an earlier release. */
         public static Optional<Note> read(Path folder) {
             try {
-                String[] lines = Files.readString(folder.resolve(NOTE)).split("\\R");
+                String[] lines = Files.readString(folder.resolve(NOTE)).strip().split("\\R");
                 return Optional.of(new Note(parse(lines[0]), Stage.valueOf(lines[lines.length - 1])));
             } catch (NoSuchFileException e) {
                 return Optional.empty();
