@@ -117,6 +117,11 @@ final class LostCommandTest {
         }
         tally("cluster lost --dir ~/old --backup ~/bad")
                 .fails(1, "unsigned", "another exchange", "another history", "no retirement or mark");
+        for (String both : List.of("~/bad --backup ~/b", "~/b --backup ~/bad")) {
+            tally("cluster lost --dir ~/old --backup " + both)
+                    .says("from the mark", "withdrawals and payouts: 2")
+                    .fails(0, "another history");
+        }
         tally("cluster lost --dir ~/old --after-event 999999").fails(1, "before the restore point");
     }
 

@@ -8,10 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
@@ -20,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.backup.Backup;
+import org.tallystick.archive.purge.PurgeConsent;
 import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.NodeArchive;
 import org.tallystick.archive.source.NodeFolder;
@@ -32,9 +37,12 @@ import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.flow.run.MarketClient;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalNode;
+import org.tallystick.node.local.TestPorts;
+import org.tallystick.node.metrics.PageServer;
 import org.tallystick.node.storage.CopyNote;
 import org.tallystick.node.storage.RecordsComparison;
 import org.tallystick.node.storage.Reseed;
+import org.tallystick.node.storage.RestorePoint;
 import org.tallystick.node.storage.StorageException;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ExitCodes;
@@ -87,10 +95,16 @@ final class RestoreAndPurgeTest implements SessionListener {
         flip(data);
         assertEquals(0, node(0).log().startPosition());
         refuseTooMuch();
+        keepWhatAnotherBackupLacks(purge);
         // A feed process saves its state when it stops.
         cluster.feed().stop();
-        says(purge, "removed", "no feed process offers them a snapshot");
-        assertTrue(node(0).log().startPosition() > 0);
+        try (PageServer other = otherBackup(PurgeConsent.of(Backup.open(dir.resolve("b")))::text)) {
+            says(
+                    purge + " --other-backup 127.0.0.1:" + other.port(),
+                    "removed",
+                    "no feed process offers them a snapshot");
+        }
+        assertTrue(node(0).log().startPosition() > node(0).log().segmentLength());
         assertEquals(0, node(0).events().startPosition());
         done("cluster start --dir @/c");
         says("backup create --cluster @/c --to @/b --retention 1M", "purged");
@@ -98,6 +112,36 @@ final class RestoreAndPurgeTest implements SessionListener {
         done("log dump events --limit 1 --out @/first.txt --dir @/c/node-0");
         assertTrue(Files.readString(dir.resolve("first.txt")).contains(" BENCH1 "));
         fails("log export --dir @/c/node-0 --to duckdb:@/store.duckdb", "has purged those before");
+    }
+
+    private void keepWhatAnotherBackupLacks(String purge) throws IOException {
+        PurgeConsent all = PurgeConsent.of(Backup.open(dir.resolve("b")));
+        AtomicReference<String> page = new AtomicReference<>("");
+        String option;
+        try (PageServer other = otherBackup(page::get)) {
+            String address = "127.0.0.1:" + other.port();
+            option = " --other-backup " + address;
+            says(purge + option, "nothing to purge", address + ", which has not confirmed this record");
+            page.set(new PurgeConsent(all.log(), all.events(), all.eventSeq(), all.runningHash() + 1).text());
+            says(purge + option, "nothing to purge", address + ", which has not confirmed this record");
+            assertEquals(0, node(0).log().startPosition());
+
+            long file = node(0).log().segmentLength();
+            page.set(new PurgeConsent(2 * file - 1, 0, all.eventSeq(), all.runningHash()).text());
+            says(purge + option, "removed", "the backup at " + address);
+        }
+        fails(purge + option, "does not answer");
+        fails("backup create --cluster @/c --to @/b --retention 1M" + option, "does not answer");
+        for (int id = 0; id < cluster.nodes().size(); id++) {
+            assertEquals(node(id).log().segmentLength(), node(id).log().startPosition());
+            assertEquals(0, node(id).events().startPosition());
+        }
+    }
+
+    private static PageServer otherBackup(Supplier<String> consent) throws IOException {
+        return new PageServer(new InetSocketAddress("127.0.0.1", TestPorts.free()), "other-backup")
+                .text(PurgeConsent.PAGE, consent)
+                .start();
     }
 
     /** The node guards its snapshots itself, whatever an administrator asks. */
@@ -152,6 +196,8 @@ final class RestoreAndPurgeTest implements SessionListener {
         // As a restore leaves it that is killed just before its end.
         CopyNote.write(cluster.nodes().get(2).folder());
         done(restore + " --keep 1M");
+        // Members that are restored together start without a comparison, as those of a released build do.
+        cluster.nodes().forEach(node -> assertEquals(Optional.empty(), RestorePoint.Note.read(node.folder())));
         done("cluster start --dir @/c");
         trade(0);
         String hash = RecordsComparison.compare(List.of(cluster.nodes()

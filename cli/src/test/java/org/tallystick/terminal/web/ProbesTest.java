@@ -71,6 +71,7 @@ class ProbesTest {
             cluster.startMissing();
             awaitAll("/ready", "200 ok\n"::equals);
             assertTrue(get(ports.get("seal"), "/metrics").contains("tallystick_process_ready 1"));
+            Polling.until(() -> get(ports.get("backup"), "/purge"), page -> page.matches("200 (-?\\d+\\s){4}"));
 
             cluster.kill(0);
             awaitAll("/ready", answer -> answer.startsWith("503 "));
