@@ -414,11 +414,19 @@ public final class NodeMain {
         if (config.snapshots().onStop()) {
             takeSnapshot(node, idle);
         }
+        awaitHandover(node, idle);
+    }
+
+    private void awaitHandover(ExchangeNode node, NodeIdle idle) {
         long endNs = System.nanoTime()
                 + Math.min(
                         LONGEST_HANDOVER_NS,
                         SitePreference.STOP_TIMEOUTS * config.heartbeatTimeout().toNanos());
-        while (!node.requestStop() && System.nanoTime() - endNs < 0) {
+        while (!node.requestStop()) {
+            if (System.nanoTime() - endNs >= 0) {
+                log.warn("stops without waiting longer for a handover");
+                return;
+            }
             idle.idle(node.doWork(), System.nanoTime());
         }
     }

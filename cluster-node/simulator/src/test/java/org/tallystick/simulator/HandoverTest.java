@@ -62,6 +62,25 @@ class HandoverTest {
     }
 
     @Test
+    void shouldKeepLeadingBeforeAStopUntilLateMembersAreReady() {
+        startElsewhere(1, Sites.ORDERLY_STOPS);
+        Member leader = cluster.leader();
+        cluster.runFor(HEARTBEAT_TICKS);
+        cluster.members.stream()
+                .filter(member -> member.id != leader.id)
+                .limit(2)
+                .forEach(late -> late.pausedUntil = cluster.network.now + 7 * HEARTBEAT_TICKS / 10);
+        cluster.runFor(HEARTBEAT_TICKS / 2);
+
+        leader.stop(FOREVER);
+        int pause = longestPause(2 * HEARTBEAT_TICKS);
+
+        assertFalse(leader.isUp());
+        assertEquals(1, cluster.sites.handovers.size());
+        assertTrue(pause < HEARTBEAT_TICKS / 2, () -> pause + " ticks");
+    }
+
+    @Test
     void shouldStopWithoutAnElectionWhenAllStopTogether() {
         startElsewhere(1, Sites.ORDERLY_STOPS);
         cluster.runFor(HEARTBEAT_TICKS);

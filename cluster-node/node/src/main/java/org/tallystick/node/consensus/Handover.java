@@ -68,6 +68,8 @@ final class Handover {
     /** Whether this member led when it was told to stop. */
     private boolean owesHandover;
 
+    private boolean hasHeldForStop;
+
     Handover(
             ConsensusModule.Context context,
             ElectionInternals aeron,
@@ -152,8 +154,13 @@ final class Handover {
     /** Begins the one handover of a stopping leader when it is due. Returns whether nothing is left to wait for. */
     private boolean prepareStop(boolean isJoined) {
         long waitedNs = nowNs - stopRequestNs;
-        if (!owesHandover || waitedNs > SitePreference.STOP_TIMEOUTS * timeoutNs || !choice.doesMajorityStay(nowNs)) {
+        if (!owesHandover || waitedNs > SitePreference.STOP_TIMEOUTS * timeoutNs) {
             return !isHolding;
+        }
+        // After a stall of this thread, the others seem silent until their statements are read.
+        boolean isInGrace = waitedNs < timeoutNs / GRACES_IN_A_TIMEOUT;
+        if (isInGrace ? choice.isMajorityRuledOut() : !choice.doesMajorityStay(nowNs)) {
+            return !isHolding && forgoHandover("no majority reports that it stays");
         }
         if (!isJoined || successorId != SiteMember.NOBODY) {
             return false;
@@ -161,17 +168,27 @@ final class Handover {
         if (leaderId != self.id) {
             return choice.doesMajorityFollow(nowNs);
         }
-        if (waitedNs < timeoutNs / GRACES_IN_A_TIMEOUT
-                || !isIn(ConsensusModule.State.ACTIVE)
-                || isSnapshotRequested()) {
+        if (isInGrace || !isIn(ConsensusModule.State.ACTIVE) || isSnapshotRequested()) {
             return false;
         }
-        boolean hasFailed = attemptNs > stopRequestNs;
-        int chosenId = hasFailed ? SiteMember.NOBODY : choice.chooseForStop(nowNs);
-        if (chosenId != SiteMember.NOBODY) {
-            hold(chosenId);
+        if (hasHeldForStop) {
+            return true;
         }
-        return !isHolding;
+        int chosenId = choice.chooseForStop(nowNs);
+        if (chosenId == SiteMember.NOBODY) {
+            // The leader still trades, so clients lose nothing while it waits for a member that is late.
+            return waitedNs > timeoutNs && forgoHandover("no member is ready to lead");
+        }
+        hasHeldForStop = true;
+        hold(chosenId);
+        return false;
+    }
+
+    private boolean forgoHandover(String reason) {
+        if (members.length > 1) {
+            preference.log.accept("stops without a handover: " + reason);
+        }
+        return true;
     }
 
     private void onJoined() {

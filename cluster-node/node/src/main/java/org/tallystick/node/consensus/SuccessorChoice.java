@@ -80,7 +80,12 @@ final class SuccessorChoice {
         return isMajority(member -> isHeard(member) && !member.is(SiteMember.STOPPING));
     }
 
-    /** Whether such a majority has also joined this member's term. */
+    /** Whether so many members have announced their stop that the silent ones cannot make a majority either. */
+    boolean isMajorityRuledOut() {
+        return !isMajority(member -> !member.is(SiteMember.STOPPING));
+    }
+
+    /** Whether a majority that stays has also joined this member's term. */
     boolean doesMajorityFollow(long timeNs) {
         nowNs = timeNs;
         return isMajority(this::isAvailable);
