@@ -2,6 +2,7 @@ package org.tallystick.terminal.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tallystick.terminal.console.ExitCodes.DONE;
 import static org.tallystick.terminal.console.ExitCodes.FAILED;
@@ -75,7 +76,7 @@ final class UnevenTakeoverTest {
         assertRefused(1);
         assertRefused(2);
         assertTrue(Files.readString(node(0).log()).contains("This member has more"));
-        assertFalse(status(0).state() == NodeStatus.State.UP);
+        assertNotEquals(NodeStatus.State.UP, status(0).state());
 
         restore(1, "newer");
         restore(2, "newer");
