@@ -54,8 +54,8 @@ final class PostgresExportTest extends StoreExportContract {
 
             assertTrue(
                     failure.getMessage()
-                            .endsWith("is being fed by another process (" + holder
-                                    + "): only one at a time can do that"),
+                            .endsWith(
+                                    "is being fed by another process (" + holder + "): only one at a time can do that"),
                     failure::getMessage);
             assertTrue(holder.matches("backend \\d+ for [\\d.:]+, connected since 20.*"), holder);
             assertTrue(StoreLock.isOutOfReach(failure));

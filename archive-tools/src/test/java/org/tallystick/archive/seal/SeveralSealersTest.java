@@ -99,7 +99,10 @@ final class SeveralSealersTest {
         SignedCheckpoint middle = seal("a", day(200, 100)).checkpoint();
         awaitCopy(mirror, "a");
         for (String file : List.of(SealFolder.HASHES, SealFolder.PATHS, SealFolder.SALT, SealFolder.PUBLIC_KEY)) {
-            assertEquals(-1, Files.mismatch(folder.resolve("a/" + file), mirror.folder().resolve(file)), file);
+            assertEquals(
+                    -1,
+                    Files.mismatch(folder.resolve("a/" + file), mirror.folder().resolve(file)),
+                    file);
         }
         assertFalse(Files.exists(mirror.folder().resolve(SealFiles.SIGNING_KEY)));
 

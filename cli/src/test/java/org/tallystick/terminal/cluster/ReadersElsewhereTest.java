@@ -64,7 +64,8 @@ final class ReadersElsewhereTest {
                         .durability(Durability.MEMORY)
                         .setting("requireKeys", "true")
                         .setting("warmUp", "off"));
-        access = " --members " + nodes.members() + " --key " + nodes.cluster.folder().resolve("development.key");
+        access = " --members " + nodes.members() + " --key "
+                + nodes.cluster.folder().resolve("development.key");
         sealerPort = TestPorts.free();
         launch("node", "node run " + nodes.cluster.nodes().get(0).settings());
         launch("sealer", "seal run --follow --seal @/seal --listen " + HOST + ":" + sealerPort + access);
@@ -120,7 +121,8 @@ final class ReadersElsewhereTest {
     void shouldServeProofsAtAGatewayWithoutASealer() throws IOException {
         int port = TestPorts.free();
         String sealers = HOST + ":" + TestPorts.free() + "," + HOST + ":" + sealerPort;
-        Process gateway = launch("gateway", "gateway --data @/gateway --port " + port + " --sealer " + sealers + access);
+        Process gateway =
+                launch("gateway", "gateway --data @/gateway --port " + port + " --sealer " + sealers + access);
         WebClient visitor = new WebClient(URI.create("http://" + HOST + ":" + port));
         SealKey key = SealKey.parse(await(visitor, "/seal/key"));
         assertEquals(SealFolder.open(dir.resolve("seal")).key().text(), key.text());

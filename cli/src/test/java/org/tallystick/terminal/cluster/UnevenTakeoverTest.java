@@ -82,7 +82,8 @@ final class UnevenTakeoverTest {
         restore(2, "newer");
         start(1, 2);
         awaitAll();
-        site.expect(FAILED, "backup restore --take-over --force --from @/newer --node " + node(1).settings(), "holds data");
+        site.expect(
+                FAILED, "backup restore --take-over --force --from @/newer --node " + node(1).settings(), "holds data");
         site.expect(DONE, "cluster open ALL ADMIN --timeout 60");
         site.expect(DONE, "participant add CAROL ALL ADMIN --timeout 60");
         site.expect(DONE, "order buy 1 ABC at 9 --as LATE ALL ADMIN --timeout 60");
