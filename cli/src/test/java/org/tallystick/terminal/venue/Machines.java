@@ -45,6 +45,8 @@ final class Machines {
                                         System.getProperty("java.class.path"),
                                         Tally.class.getName())
                         : "exec '" + installed + "/bin/tally' \"$@\"");
+        Files.writeString(folder.resolve(".curlrc"), "no-progress-meter\n");
+        variables.put("CURL_HOME", folder.toString());
         variables.putAll(Map.of(
                 "PATH", bin + ":" + System.getenv("PATH"), "XDG_CACHE_HOME", folder + "/no-cache", "no_proxy", "*"));
         on(DESK, "ip link set lo up && ip link add br0 up type bridge && ip addr add " + DESK + "/24 dev br0")
