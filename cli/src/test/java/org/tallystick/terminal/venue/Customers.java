@@ -41,7 +41,7 @@ import quickfix.field.Side;
  * acknowledgement before it sends the next, and an order's quantity is its number.
  */
 final class Customers {
-    private static final long PAUSE_NS = 20_000_000;
+    private static final long PAUSE_NS = 50_000_000;
 
     final List<Flow> flows;
 

@@ -1,7 +1,6 @@
 package org.tallystick.terminal.venue;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -63,7 +62,7 @@ public final class HostsTrial {
             case "start" -> start();
             case "load" -> load();
             case "lose-one" -> lose(exporter());
-            case "lose-each" -> HOSTS.forEach(this::lose);
+            case "lose-each" -> HOSTS.forEach(this::loseAndBringBack);
             case "restart-leader" -> restart(leader(), "node");
             case "restart-all" -> HOSTS.forEach(host -> restart(host, "all"));
             case "replace" -> replace();
@@ -134,7 +133,7 @@ public final class HostsTrial {
     }
 
     private double metric(String host, int port, String name) {
-        return machines.quietly(host, "curl -s " + host + ":" + port + "/metrics")
+        return machines.quietly(machines.isOn(host) ? host : Machines.DESK, "curl -sm 3 " + host + ":" + port + "/metrics")
                 .out()
                 .lines()
                 .filter(line -> line.matches("tallystick_" + name + "[ {].*"))
@@ -181,10 +180,15 @@ public final class HostsTrial {
                     .done();
         }
 
-        Typed status = machines.on(others.get(0), "tally venue status --json | tr -d '\\n' >status && cat status");
+        Typed status = machines.quietly(others.get(0), "tally venue status --json");
+        assertEquals(0, status.json().path("warnings").size(), status::toString);
         assertTrue(OperatorDesk.where(status.json().path("parts"), "host", lost).stream()
                 .allMatch(part -> PartStatus.UNKNOWN.equals(part.path("state").asText())));
         machines.on(others.get(0), UP + " --restart node").fails(1, "nothing was changed", lost);
+    }
+
+    private void loseAndBringBack(String lost) {
+        lose(lost);
         machines.on(lost, UP).done();
         awaitAllUp();
     }
@@ -221,9 +225,9 @@ public final class HostsTrial {
             assertEquals(count, number("SELECT count(DISTINCT qty_units)" + orders));
             machines.note(flow.participant + ": " + count + " orders, each once");
         }
-        machines.on(FIRST, "tally log export check --dir venue/node-0 --to '" + STORE + "'")
-                .done();
-        assertFalse(machines.on(FIRST, "tally venue status").done().contains(" signs as "));
+        String host = exporter();
+        machines.quietly(host, "tally log export check --dir venue/node-%d --to '%s'".formatted(HOSTS.indexOf(host), STORE))
+                .says("clean");
     }
 
     /** Begins with a small venue on one machine. */

@@ -61,6 +61,10 @@ final class Machines {
         return folder.resolve(host);
     }
 
+    boolean isOn(String host) {
+        return running.containsKey(host);
+    }
+
     void note(String text) {
         System.out.printf("%4d s  %s%n", (System.nanoTime() - startNs) / 1_000_000_000, text);
     }

@@ -17,6 +17,7 @@ import org.tallystick.codecs.JvmFlags;
 
 /** Runs the commands of docs/operating/hosts.md in network namespaces. {@link HostsTrial} has the steps. */
 @Tag("process")
+@Tag("alone")
 @Timeout(value = 2400, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class VenueHostsTest {
     /** The kernel ends all processes of the trial with the first. */
