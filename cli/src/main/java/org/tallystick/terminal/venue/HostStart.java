@@ -17,6 +17,7 @@ import org.tallystick.node.local.DetachedJvm;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.local.Waiting;
 import org.tallystick.node.status.RemoteCluster;
+import org.tallystick.node.status.RestoreCheck;
 
 /**
  * What one host waits for before its other parts can start: a cluster that works, and registered keys. The operator starts the
@@ -27,7 +28,7 @@ final class HostStart {
     static final String OPTION = "--await-hosts";
 
     private static final String LOG = "logs/up.log";
-    private static final int LOG_LINES = 5;
+    private static final int LOG_LINES = 3;
 
     private final Venue venue;
 
@@ -82,6 +83,12 @@ final class HostStart {
                 .toList();
         boolean isWaiting = self != null && self.state() == NodeStatus.State.WAITING;
         boolean hasStarted = own == null || isWaiting || self != null && self.state() == NodeStatus.State.ELECTION;
+        String warning = self == null || self.warning() == null ? "" : self.warning();
+        if (warning.contains(RestoreCheck.ASKING) || warning.contains(RestoreCheck.DIFFERENCE)) {
+            needsOthers = warning.contains(RestoreCheck.DIFFERENCE);
+            obstacle = warning;
+            return;
+        }
         needsOthers = !hasLeader && hasStarted && silent.size() > (isWaiting || own == null ? 0 : nodes.size() / 2);
         List<Member> members = venue.members(shard);
         Stream<String> absence = silent.stream()
@@ -96,7 +103,7 @@ final class HostStart {
                                 Stream.of(
                                         hasLeader ? own.title() + " does not take part" : "the exchange has no leader"),
                                 absence,
-                                Stream.ofNullable(self == null ? null : self.warning()))
+                                Stream.of(warning).filter(text -> !text.isEmpty()))
                         .flatMap(words -> words)
                         .collect(Collectors.joining("; "));
     }

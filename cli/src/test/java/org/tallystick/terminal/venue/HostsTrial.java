@@ -133,7 +133,8 @@ public final class HostsTrial {
     }
 
     private double metric(String host, int port, String name) {
-        return machines.quietly(machines.isOn(host) ? host : Machines.DESK, "curl -sm 3 " + host + ":" + port + "/metrics")
+        return machines.quietly(
+                        machines.isOn(host) ? host : Machines.DESK, "curl -sm 3 " + host + ":" + port + "/metrics")
                 .out()
                 .lines()
                 .filter(line -> line.matches("tallystick_" + name + "[ {].*"))
@@ -226,7 +227,9 @@ public final class HostsTrial {
             machines.note(flow.participant + ": " + count + " orders, each once");
         }
         String host = exporter();
-        machines.quietly(host, "tally log export check --dir venue/node-%d --to '%s'".formatted(HOSTS.indexOf(host), STORE))
+        machines.quietly(
+                        host,
+                        "tally log export check --dir venue/node-%d --to '%s'".formatted(HOSTS.indexOf(host), STORE))
                 .says("clean");
     }
 
@@ -248,7 +251,8 @@ public final class HostsTrial {
         List<String> site = List.of("10.0.0.4", "10.0.0.5", "10.0.0.6");
         machines.on(FIRST, "tally venue down backup && cp -rp venue/backup older")
                 .done();
-        machines.on(FIRST, "tally order buy 8 ABC at 10.06 gtc").done();
+        String order =
+                machines.on(FIRST, "tally order buy 8 ABC at 10.06 gtc").done().split("[ :]")[1];
         HOSTS.forEach(machines::cutPower);
         machines.on(FIRST, "tally backup create --dir venue/node-0 --to venue/backup")
                 .done();
@@ -262,16 +266,9 @@ public final class HostsTrial {
                                     + String.join(",", site))
                     .done();
         }
-        site.forEach(host -> machines.on(host, UP));
-        for (String host : site.subList(0, 2)) {
-            await(
-                    "the exit",
-                    () -> machines.quietly(host, "grep -q 'Copies that differ' venue/node-?.log")
-                                    .exitCode()
-                            == 0);
-            machines.on(host, UP).fails(1, site.get(2), "has more");
-        }
-        machines.on(site.get(2), "tally venue status").fails(1);
+        machines.on(site.get(0), UP).says("waits for the other hosts");
+        machines.on(site.get(2), UP).says("the restore points differ", "This member has more");
+        machines.on(site.get(1), UP).fails(1, "the restore points differ", "Member 2 has more");
 
         for (String host : site) {
             machines.quietly(host, "rm -r copy && scp -rp " + FIRST + ":venue/backup copy")
@@ -281,7 +278,7 @@ public final class HostsTrial {
         await(
                 "all parts",
                 () -> machines.quietly(site.get(0), "tally venue status").exitCode() == 0);
-        machines.on(site.get(0), "tally venue open --keep-orders && tally order status 2")
+        machines.on(site.get(0), "tally venue open --keep-orders && tally order status " + order)
                 .says("10.06");
         HOSTS.forEach(host -> machines.on(host, UP));
         await("the retirement", () -> "retired".equals(siteState(FIRST)));

@@ -208,7 +208,7 @@ public final class NodeMain {
         DataFolder held = DataFolder.take(folder);
         try (held) {
             RestoreCheck check = new RestoreCheck();
-            return awaitWithStatus(wait, address, "asks the other members for their restore points", say -> {
+            return awaitWithStatus(wait, address, RestoreCheck.ASKING, say -> {
                 try {
                     return RestorePoint.Note.read(folder)
                             .map(restored -> check.obstacle(

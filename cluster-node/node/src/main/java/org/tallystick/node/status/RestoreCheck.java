@@ -15,6 +15,12 @@ public final class RestoreCheck {
     /** After this time a majority may start without the other members, as it could in earlier releases. */
     public static final Duration PATIENCE = Duration.ofSeconds(30);
 
+    /** What a member's status says until its first comparison has ended. */
+    public static final String ASKING = "asks the other members for their restore points";
+
+    /** The beginning of what a member says about one with another point. */
+    public static final String DIFFERENCE = "the restore points differ";
+
     private static final String MANUAL = "See 'Copies that differ' in docs/operating/takeover.md";
 
     private RestorePoint.Note own;
@@ -71,7 +77,7 @@ public final class RestoreCheck {
 
     private String difference(PeerView peer) {
         int order = Long.compare(own.point().eventSeq(), peer.restored().eventSeq());
-        return "the restore points differ: this member has " + own.point() + ", and " + peer + " has " + peer.restored()
+        return DIFFERENCE + ": this member has " + own.point() + ", and " + peer + " has " + peer.restored()
                 + (order == 0 ? "" : ". " + (order > 0 ? "This member" : "Member " + peer.id()) + " has more");
     }
 }
