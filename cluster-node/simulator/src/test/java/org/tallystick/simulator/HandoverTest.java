@@ -69,7 +69,9 @@ class HandoverTest {
         cluster.members.stream()
                 .filter(member -> member.id != leader.id)
                 .limit(2)
-                .forEach(late -> late.pausedUntil = cluster.network.now + 7 * HEARTBEAT_TICKS / 10);
+                .forEach(late -> {
+                    late.pausedUntil = cluster.network.now + 7 * HEARTBEAT_TICKS / 10;
+                });
         cluster.runFor(HEARTBEAT_TICKS / 2);
 
         leader.stop(FOREVER);
