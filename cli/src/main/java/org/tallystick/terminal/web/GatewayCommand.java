@@ -271,6 +271,7 @@ public final class GatewayCommand extends TallyCommand {
         try (Gateway gateway = listen();
                 RemoteShards shards = new ClusterWait(stop::isDone, gateway::notReady, this::log)
                         .untilRouted(connection::openShards)) {
+            sealers.checkShards(number -> number < shards.all().size());
             shards.all().forEach(shard -> backup.verify(shard.exchange(), this::log));
             return serve(
                     gateway,
@@ -309,6 +310,7 @@ public final class GatewayCommand extends TallyCommand {
     }
 
     private int serveLive(Gateway gateway, RemoteExchange exchange) {
+        sealers.checkShards(number -> number == Math.max(0, exchange.shard()));
         backup.verify(exchange, this::log);
         if (connection.ensureGenesis(exchange)) {
             say("The exchange was empty, and has its genesis now. 'tally instrument add' gives it something to trade.");

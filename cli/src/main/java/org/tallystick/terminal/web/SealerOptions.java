@@ -1,5 +1,6 @@
 package org.tallystick.terminal.web;
 
+import java.util.function.IntPredicate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -31,6 +32,12 @@ final class SealerOptions extends SharedOptions implements AutoCloseable {
     void checkOptions(boolean isLiveWithoutSeal) {
         check(isLiveWithoutSeal || sealers.isEmpty(), "--sealer takes the place of --seal, and is for a live exchange");
         sealers.forEach(this::addressOf);
+    }
+
+    /** Rejects a sealer of a shard that the gateway does not serve. */
+    void checkShards(IntPredicate isServed) {
+        sealers.forEach(sealer ->
+                check(isServed.test(shardOf(sealer)), "--sealer " + sealer + ": this gateway serves no shard " + shardOf(sealer)));
     }
 
     private InetSocketAddress addressOf(String sealer) {

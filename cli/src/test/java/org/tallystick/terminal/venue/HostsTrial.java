@@ -211,6 +211,7 @@ public final class HostsTrial {
         machines.quietly(THIRD, "rm -r venue").done();
         machines.follow("## Replace a host");
         awaitAllUp();
+        assertEquals(0, machines.quietly(THIRD, "tally venue status --json").json().path("warnings").size());
         machines.note("longest waits: " + customers.longestWaits());
     }
 
@@ -270,11 +271,11 @@ public final class HostsTrial {
         machines.on(site.get(2), UP).says("the restore points differ", "This member has more");
         machines.on(site.get(1), UP).fails(1, "the restore points differ", "Member 2 has more");
 
-        for (String host : site) {
+        for (String host : site.subList(0, 2)) {
             machines.quietly(host, "rm -r copy && scp -rp " + FIRST + ":venue/backup copy")
                     .done();
         }
-        machines.follow("## A takeover");
+        machines.follow("Repeat the restore there");
         await(
                 "all parts",
                 () -> machines.quietly(site.get(0), "tally venue status").exitCode() == 0);

@@ -419,6 +419,11 @@ public final class ExchangeEngine {
         return transaction.engineTimeNs;
     }
 
+    /** The leader's clock at the last log entry, ns since the epoch. */
+    public long logTimeNs() {
+        return transaction.logTimeNs;
+    }
+
     public boolean hasGenesis() {
         return venue.hasGenesis();
     }

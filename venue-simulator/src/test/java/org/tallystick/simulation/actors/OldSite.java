@@ -62,11 +62,8 @@ final class OldSite {
                 Violation.require(broken == null, "the old site's record verifies", () -> broken);
             }
         });
-        // A wrong clock can leave the generation ahead. The fence then ignores a true mark with the site's own
-        // addresses.
-        boolean reusesAddresses = takeoverId >= shard.engine().venue().generation();
-        gate = gateOf(shard, reusesAddresses ? NewMembers.ADDRESSES : List.of());
-        shard.guard(message -> venue.has(Fix.FENCE_HOLD) && Fences.drops(gate.fence(), message));
+                gate = gateOf(shard, NewMembers.ADDRESSES);
+shard.guard(message -> venue.has(Fix.FENCE_HOLD) && Fences.drops(gate.fence(), message));
     }
 
     private static Gate gateOf(Shard site, List<Member> members) {

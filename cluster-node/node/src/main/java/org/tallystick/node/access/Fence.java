@@ -1,5 +1,6 @@
 package org.tallystick.node.access;
 
+import java.util.concurrent.TimeUnit;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.DirectBuffer;
@@ -31,6 +32,9 @@ public final class Fence {
 
     /** The generation that began with this site's takeover, which is the time of its first start; 0 without a takeover. */
     private volatile long takeoverRanMs;
+
+    /** The leader's clock at the last timer event. */
+    private volatile long logTimeMs;
 
     private volatile List<Member> members = List.of();
     private volatile boolean isRetired;
@@ -98,10 +102,11 @@ public final class Fence {
 
     /**
      * Whether the mark is that of a member which was restored from another copy of the old site's backup than this site. The id
-     * of such a mark is the time of that copy. A takeover of this site has a time from after this site began.
+     * of such a mark is the time of that copy. A takeover of this site has a time from after this site began. After a wrong
+     * clock the generation can lie in the future, and then every mark counts, because two open sites are worse than none.
      */
     private boolean hasNeverRun(TakeoverMark mark) {
-        return mark.id() < takeoverRanMs && members.size() > 1 && members.equals(mark.newMembers());
+        return mark.id() < takeoverRanMs && takeoverRanMs <= logTimeMs && members.size() > 1 && members.equals(mark.newMembers());
     }
 
     public boolean isTrusted(TakeoverMark mark) {
@@ -163,6 +168,7 @@ public final class Fence {
                     .orElse(0);
         }
         takeoverId = generations.takeoverId();
+        logTimeMs = TimeUnit.NANOSECONDS.toMillis(engine.logTimeNs());
         boolean wasRetired = isRetired;
         isRetired = engine.venue().exchange().blocks().site() == SiteState.RETIRED;
         if (isRetired && !wasRetired) {
