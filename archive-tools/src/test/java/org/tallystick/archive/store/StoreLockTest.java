@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -38,7 +39,10 @@ final class StoreLockTest {
 
             connection.rollback();
             try (ResultSet row = statement.executeQuery(SETTINGS)) {
-                assertEquals(expected, row.next() ? row.getString(1) : null);
+                if (!row.next()) {
+                    fail("the server shows no settings");
+                }
+                assertEquals(expected, row.getString(1));
             }
         }
     }

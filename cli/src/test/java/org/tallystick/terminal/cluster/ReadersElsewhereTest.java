@@ -199,7 +199,10 @@ final class ReadersElsewhereTest {
                             Statement statement = connection.createStatement();
                             ResultSet row = statement.executeQuery(
                                     "SELECT count(*) FROM day.orders WHERE qty_units = " + quantity)) {
-                        return row.next() ? row.getString(1) : "";
+                        if (row.next()) {
+                            return row.getString(1);
+                        }
+                        return "";
                     } catch (SQLException e) {
                         return e + said("first");
                     }
