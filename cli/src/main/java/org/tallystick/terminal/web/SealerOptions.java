@@ -1,6 +1,5 @@
 package org.tallystick.terminal.web;
 
-import java.util.function.IntPredicate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import org.tallystick.archive.seal.SealMirror;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.node.status.RemoteCluster;
@@ -36,8 +36,9 @@ final class SealerOptions extends SharedOptions implements AutoCloseable {
 
     /** Rejects a sealer of a shard that the gateway does not serve. */
     void checkShards(IntPredicate isServed) {
-        sealers.forEach(sealer ->
-                check(isServed.test(shardOf(sealer)), "--sealer " + sealer + ": this gateway serves no shard " + shardOf(sealer)));
+        sealers.forEach(sealer -> check(
+                isServed.test(shardOf(sealer)),
+                "--sealer " + sealer + ": this gateway serves no shard " + shardOf(sealer)));
     }
 
     private InetSocketAddress addressOf(String sealer) {

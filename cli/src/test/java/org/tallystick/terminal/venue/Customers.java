@@ -16,11 +16,15 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BinaryOperator;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
@@ -53,21 +57,29 @@ final class Customers {
     private int httpHost;
     private volatile boolean isStopped;
 
+    private record Wait(Instant start, long millis) {
+        static final Wait NONE = new Wait(Instant.EPOCH, 0);
+    }
+
     /** The orders of one participant. */
     final class Flow {
         final String participant;
         final AtomicInteger acknowledged = new AtomicInteger();
 
-        private final AtomicLong longestNs = new AtomicLong();
+        private final AtomicReference<Wait> longest = new AtomicReference<>(Wait.NONE);
         private final CompletableFuture<Void> sending;
 
         private Flow(String participant, IntConsumer order) {
             this.participant = participant;
             sending = OtherHosts.ask(() -> {
                 while (!isStopped) {
-                    long startNs = System.nanoTime();
+                    Instant start = Instant.now();
                     order.accept(acknowledged.get() + 1);
-                    longestNs.accumulateAndGet(System.nanoTime() - startNs, Math::max);
+                    longest.accumulateAndGet(
+                            new Wait(
+                                    start,
+                                    Duration.between(start, Instant.now()).toMillis()),
+                            BinaryOperator.maxBy(Comparator.comparingLong(Wait::millis)));
                     acknowledged.incrementAndGet();
                     LockSupport.parkNanos(PAUSE_NS);
                 }
@@ -79,7 +91,8 @@ final class Customers {
             int wanted = acknowledged.get() + 10;
             Polling.await(participant + "'s orders", () -> sending.isDone() || acknowledged.get() > wanted);
             sending.getNow(null);
-            return participant + " " + longestNs.getAndSet(0) / 1_000_000 + " ms";
+            Wait wait = longest.getAndSet(Wait.NONE);
+            return participant + " " + wait.millis + " ms from " + wait.start.truncatedTo(ChronoUnit.MILLIS);
         }
     }
 

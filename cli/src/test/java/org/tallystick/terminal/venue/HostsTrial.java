@@ -211,7 +211,12 @@ public final class HostsTrial {
         machines.quietly(THIRD, "rm -r venue").done();
         machines.follow("## Replace a host");
         awaitAllUp();
-        assertEquals(0, machines.quietly(THIRD, "tally venue status --json").json().path("warnings").size());
+        assertEquals(
+                0,
+                machines.quietly(THIRD, "tally venue status --json")
+                        .json()
+                        .path("warnings")
+                        .size());
         machines.note("longest waits: " + customers.longestWaits());
     }
 

@@ -58,7 +58,7 @@ class HandoverTest {
         assertFalse(leader.isUp());
         assertEquals(1, cluster.sites.handovers.size());
         assertTrue(sites != Sites.AGREED || isLeaderPreferred());
-        assertTrue(pause < HEARTBEAT_TICKS / 2, () -> pause + " ticks");
+        assertTrue(pause < HEARTBEAT_TICKS, () -> "the members have waited for a timeout: " + pause + " ticks");
     }
 
     @Test

@@ -62,8 +62,8 @@ final class OldSite {
                 Violation.require(broken == null, "the old site's record verifies", () -> broken);
             }
         });
-                gate = gateOf(shard, NewMembers.ADDRESSES);
-shard.guard(message -> venue.has(Fix.FENCE_HOLD) && Fences.drops(gate.fence(), message));
+        gate = gateOf(shard, NewMembers.ADDRESSES);
+        shard.guard(message -> venue.has(Fix.FENCE_HOLD) && Fences.drops(gate.fence(), message));
     }
 
     private static Gate gateOf(Shard site, List<Member> members) {

@@ -147,12 +147,12 @@ public final class Takeovers implements Part {
                 "a takeover starts closed",
                 shard::toString);
         venue.counts().fault("takeover under rules " + shard.rules().version());
-                // The fence recognises an unused mark by its time, which fails after a wrong clock.
+        // The fence recognises an unused mark by its time, which fails after a wrong clock.
         long nowMs = TimeUnit.NANOSECONDS.toMillis(shard.logTimeNs());
         boolean isDatedAhead = unused != null
                 && unused.takeoverId() > id
                 && Math.max(unused.takeoverId() + 1, shard.engine().venue().generation()) > nowMs;
-return new Loss(shard, old, work, last, isDatedAhead ? null : unused);
+        return new Loss(shard, old, work, last, isDatedAhead ? null : unused);
     }
 
     /** Lets the members choose between the backup and a copy with one more increment. Returns the point that never runs. */

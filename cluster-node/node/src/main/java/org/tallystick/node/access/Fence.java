@@ -1,7 +1,7 @@
 package org.tallystick.node.access;
 
-import java.util.concurrent.TimeUnit;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -106,7 +106,10 @@ public final class Fence {
      * clock the generation can lie in the future, and then every mark counts, because two open sites are worse than none.
      */
     private boolean hasNeverRun(TakeoverMark mark) {
-        return mark.id() < takeoverRanMs && takeoverRanMs <= logTimeMs && members.size() > 1 && members.equals(mark.newMembers());
+        return mark.id() < takeoverRanMs
+                && takeoverRanMs <= logTimeMs
+                && members.size() > 1
+                && members.equals(mark.newMembers());
     }
 
     public boolean isTrusted(TakeoverMark mark) {
