@@ -1,5 +1,6 @@
 package org.tallystick.terminal.venue;
 
+import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -18,7 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.terminal.shell.Typed;
 
-/** What the commands make of a file with {@code hosts}. No process starts, and no host is called. */
+/** What the commands make of a file with {@code hosts}. No server starts, and no host is called. */
+@Tag("process")
 final class HostsFileTest {
     private static final String THREE = "192.0.2.1,192.0.2.2,192.0.2.3";
 
