@@ -96,7 +96,7 @@ final class RetentionOptions extends SharedOptions implements AutoCloseable {
             exchange = purgeWay.open();
         }
         PurgePlan plan = new PurgeJob(exchange, PurgeJob.sealOf(seal, cluster), retention)
-                .run(backup, otherBackups, given -> consent = given, false, progress);
+                .run(backup, otherBackups, this::publish, false, progress);
         progress.clear();
         if (plan.bytes() > 0) {
             say.accept("purged " + Figures.bytes(plan.bytes()) + "; the log stays for "
@@ -129,6 +129,10 @@ final class RetentionOptions extends SharedOptions implements AutoCloseable {
         } catch (RuntimeException e) {
             tell(isStopping ? "" : Failures.messageOf(e), progress);
         }
+    }
+
+    private void publish(PurgeConsent given) {
+        consent = given;
     }
 
     /** The content of {@link PurgeConsent#PAGE}. For any thread. */

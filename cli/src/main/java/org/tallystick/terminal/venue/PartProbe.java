@@ -74,8 +74,10 @@ record PartProbe(String host, int port) {
         try {
             read(Probes.LIVE);
             return null;
+        } catch (ConnectException e) {
+            return isUnreachable(e) ? PartStatus.UNKNOWN : PartStatus.DOWN;
         } catch (IOException e) {
-            return isUnreachable(e) ? PartStatus.UNKNOWN : e instanceof ConnectException ? PartStatus.DOWN : null;
+            return isUnreachable(e) ? PartStatus.UNKNOWN : null;
         }
     }
 

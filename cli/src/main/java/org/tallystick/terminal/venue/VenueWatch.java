@@ -123,6 +123,7 @@ final class VenueWatch {
         List<String> notes = new ArrayList<>(Arrays.asList(obstacle, outage));
         notes.addAll(metrics.isEmpty() ? List.of() : probe.warnings());
         notes.add(heapWarning(part));
+        notes.add(isHere && venue.isSpread() && part.kind() == PartKind.BACKUP ? gapWarning(part) : null);
         notes.add(!isHere || process.isCurrent(venue, part) ? null : "runs with old settings");
         Double expiry = metrics.get(part.kind().server + "_certificate_expiry_timestamp_seconds");
         Double free = metrics.get("disk_free_bytes");
@@ -150,6 +151,18 @@ final class VenueWatch {
                 free == null ? isHere ? freeBytes(disk(part)) : null : Long.valueOf(free.longValue()),
                 expiry == null ? null : Instant.ofEpochSecond(expiry.longValue()),
                 note(notes.stream()));
+    }
+
+    /** A host that has replaced another after a purge gets only the rest of the record from the nodes. */
+    @SuppressWarnings("PMD.AvoidCatchingGenericException") // The part itself reports a missing or damaged backup.
+    private String gapWarning(Part part) {
+        try (Backup backup = Backup.open(venue.backup(part.shard()))) {
+            return backup.log().startPosition() == 0 && backup.events().startPosition() == 0
+                    ? null
+                    : "it lacks the purged record: stop it, and put a copy of another host's backup in its place";
+        } catch (RuntimeException e) {
+            return null;
+        }
     }
 
     /** A host without a key sees only that members take part, and not which one leads. */

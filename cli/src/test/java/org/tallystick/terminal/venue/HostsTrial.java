@@ -30,7 +30,6 @@ public final class HostsTrial {
     private static final List<String> HOSTS = List.of(FIRST, SECOND, THIRD);
     private static final String STORE = "postgres://postgres@" + Machines.DESK + ":5432/postgres?schema=public";
     private static final String UP = "tally venue up";
-    private static final int SEAL_METRICS = 20_051;
     private static final int EXPORT_METRICS = 20_052;
     private static final int BACKUP_METRICS = 20_050;
 
@@ -74,6 +73,8 @@ public final class HostsTrial {
     }
 
     private void start() throws IOException {
+        machines.on(FIRST, "tally venue init --set hosts=10.0.0.1,b.invalid,10.0.0.3")
+                .fails(2, "b.invalid does not resolve");
         Map<String, Integer> commands = new HashMap<>();
         machines.variables.put(
                 "TOKEN",
