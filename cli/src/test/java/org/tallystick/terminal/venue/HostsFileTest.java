@@ -1,6 +1,5 @@
 package org.tallystick.terminal.venue;
 
-import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -13,16 +12,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.terminal.shell.Typed;
 
-/** What the commands make of a file with {@code hosts}. No server starts, and no host is called. */
+/** What the commands make of a file with {@code hosts}. Any address may be real here, so no test runs {@code up}. */
 @Tag("process")
 final class HostsFileTest {
-    private static final String THREE = "192.0.2.1,192.0.2.2,192.0.2.3";
+    private static final String THREE = "198.51.100.1,198.51.100.2,198.51.100.3";
 
     @TempDir
     private Path dir;
@@ -50,12 +50,9 @@ final class HostsFileTest {
     }
 
     @Test
-    void shouldWarnOfPublicAddressesAndRefuseAMachineThatIsNotListed() {
-        venue("init --set hosts=" + THREE).fails(0, "192.0.2.2 is a public address");
-        List<String> files = List.of(dir.toFile().list());
-        venue("up").fails(2, "is not one of 192.0.2.1, 192.0.2.2, 192.0.2.3");
-        assertEquals(files, List.of(dir.toFile().list()));
-        venue("firewall --allow 10.1.0.0/24").says("192.0.2.3", "10.1.0.0/24", "drop");
+    void shouldWarnOfPublicAddressesAndCoverAllHosts() {
+        venue("init --set hosts=" + THREE).fails(0, "198.51.100.2 is a public address");
+        venue("firewall --allow 10.1.0.0/24").says("198.51.100.3", "10.1.0.0/24", "drop");
         assertEquals(24, venue("targets").json().size());
     }
 
@@ -83,23 +80,23 @@ final class HostsFileTest {
     @Test
     void shouldAcceptOnlyTheSameFileOrTheOneThatItReplaces() throws IOException {
         venue("init --set hosts=" + THREE).done();
-        Venue first = on("192.0.2.1");
+        Venue first = on("198.51.100.1");
         HostNote original = HostNote.of(first);
         HostNote changed = HostNote.of(with("heap", "2g"));
         OtherHosts others = new OtherHosts(first);
-        assertEquals(List.of(), others.checkFiles(original, Map.of("192.0.2.2", original)));
+        assertEquals(List.of(), others.checkFiles(original, Map.of("198.51.100.2", original)));
         assertEquals(
-                "192.0.2.2 runs another venue file: it differs in heap. Nothing was changed. Give all hosts the same file",
+                "198.51.100.2 runs another venue file: it differs in heap. Nothing was changed. Give all hosts the same file",
                 assertThrows(
                                 IllegalArgumentException.class,
-                                () -> others.checkFiles(changed, Map.of("192.0.2.2", original)))
+                                () -> others.checkFiles(changed, Map.of("198.51.100.2", original)))
                         .getMessage());
 
         original.write(first);
         HostNote next = HostNote.of(with("heap", "2g"));
-        assertTrue(others.checkFiles(next, Map.of("192.0.2.2", original)).get(0).contains("still runs the earlier"));
+        assertTrue(others.checkFiles(next, Map.of("198.51.100.2", original)).get(0).contains("still runs the earlier"));
         HostNote rival = HostNote.of(with("heap", "3g"));
-        assertThrows(IllegalArgumentException.class, () -> others.checkFiles(rival, Map.of("192.0.2.2", next)));
+        assertThrows(IllegalArgumentException.class, () -> others.checkFiles(rival, Map.of("198.51.100.2", next)));
     }
 
     private Venue on(String host) throws IOException {
@@ -107,7 +104,7 @@ final class HostsFileTest {
     }
 
     private Venue with(String key, String value) throws IOException {
-        return new Venue(dir, ConfFile.read(dir.resolve("venue.conf")).with(key, value), any -> "192.0.2.1");
+        return new Venue(dir, ConfFile.read(dir.resolve("venue.conf")).with(key, value), any -> "198.51.100.1");
     }
 
     private String arguments(String host, PartKind kind) throws IOException {

@@ -83,6 +83,8 @@ public final class HostsTrial {
         awaitAllUp();
         machines.quietly(Machines.DESK, "scp " + FIRST + ":venue/self-signed.pem .")
                 .done();
+        machines.on(Machines.DESK, "mkdir venue && scp " + FIRST + ":venue/venue.conf venue && " + UP)
+                .fails(2, Machines.DESK + ", is not one of " + FIRST);
         machines.follow("`customer` prints").says("\"price\":\"10.05\"");
         machines.follow("## The firewall");
     }
