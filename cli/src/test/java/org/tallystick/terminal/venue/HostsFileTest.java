@@ -94,7 +94,8 @@ final class HostsFileTest {
 
         original.write(first);
         HostNote next = HostNote.of(with("heap", "2g"));
-        assertTrue(others.checkFiles(next, Map.of("198.51.100.2", original)).get(0).contains("still runs the earlier"));
+        assertTrue(
+                others.checkFiles(next, Map.of("198.51.100.2", original)).get(0).contains("still runs the earlier"));
         HostNote rival = HostNote.of(with("heap", "3g"));
         assertThrows(IllegalArgumentException.class, () -> others.checkFiles(rival, Map.of("198.51.100.2", next)));
     }
