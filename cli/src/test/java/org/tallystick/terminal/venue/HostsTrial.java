@@ -59,7 +59,8 @@ public final class HostsTrial {
     private void run(String step) throws Exception {
         switch (step) {
             case "start" -> start();
-            case "load" -> load();
+            case "load" -> load(false);
+            case "load-with-fix" -> load(true);
             case "lose-one" -> lose(exporter());
             case "lose-each" -> HOSTS.forEach(this::loseAndBringBack);
             case "restart-leader" -> restart(leader(), "node");
@@ -108,7 +109,7 @@ public final class HostsTrial {
     }
 
     /** Moves the export to PostgreSQL, host by host, and lets customers trade. */
-    private void load() throws Exception {
+    private void load(boolean hasFix) throws Exception {
         Path data = machines.home("postgres");
         postgres = EmbeddedPostgres.builder()
                 .setPort(5432)
@@ -121,7 +122,7 @@ public final class HostsTrial {
         Path file = machines.home(FIRST).resolve("venue/venue.conf");
         Files.writeString(file, ConfFile.read(file).with("export", STORE).text());
         machines.follow("## Changes and new builds");
-        customers = new Customers(machines, HOSTS);
+        customers = new Customers(machines, HOSTS, hasFix);
         customers.longestWaits();
     }
 

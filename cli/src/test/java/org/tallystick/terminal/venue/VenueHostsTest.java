@@ -44,7 +44,7 @@ final class VenueHostsTest {
     @Test
     @Tag("campaign")
     void shouldSurviveTheLossRestartAndReplacementOfEveryHost() throws IOException {
-        run("start", "load", "restart-leader", "restart-all", "lose-each", "replace", "count");
+        run("start", "load-with-fix", "restart-leader", "restart-all", "lose-each", "replace", "count");
     }
 
     @Test
