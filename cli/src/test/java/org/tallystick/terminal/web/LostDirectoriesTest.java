@@ -64,6 +64,8 @@ final class LostDirectoriesTest {
         alone("cluster start --dir @/c --nodes 1 --durability memory --set segmentLength=128k --set logTermLength=128k")
                 .done();
         cluster = LocalCluster.open(dir.resolve("c"));
+        // With the default, sweeps between two timer events use up the allowance, and get fewer and larger fills.
+        tally("cluster genesis --max-work-per-step 200000 --skip-memory-check").done();
         Stream.of(
                         "money asset USD 2",
                         "money asset ORE 0",
