@@ -132,7 +132,8 @@ final class VenueDownCommand extends VenueJob {
                     "--follow-restores",
                     "--cluster=" + venue.folder(backup.shard()),
                     "--to=" + venue.backup(backup.shard()));
-            report(backup.name() + " is complete");
+            // Other hosts may still trade.
+            report(backup.name() + (venue.isSpread() ? " has all that this host's node has" : " is complete"));
             return true;
         } catch (IllegalStateException e) {
             warn(backup.name() + " may lack the last events: " + e.getMessage());
