@@ -6,6 +6,7 @@ import static org.tallystick.terminal.console.ExitCodes.DONE;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.tallystick.client.trading.Trader;
 import org.tallystick.client.trading.TraderConfig;
@@ -15,6 +16,7 @@ import org.tallystick.testing.Polling;
 /** BOB buys one coin after the other from ALICE, for a dollar each, and counts the fills that were acknowledged. */
 final class SteadyTrading {
     private static final long SUPPLY = 1_000_000;
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(25);
 
     private final FolderOfNodes nodes;
     private final AtomicLong fills = new AtomicLong();
@@ -70,7 +72,7 @@ final class SteadyTrading {
                         1, bob.execute(bob.order("ABC").buy(1).limit(1)).join().filled());
                 longestNs = Math.max(longestNs, System.nanoTime() - sentNs);
                 fills.incrementAndGet();
-                Polling.pause();
+                LockSupport.parkNanos(PAUSE_NS);
             }
         }
         return longestNs;

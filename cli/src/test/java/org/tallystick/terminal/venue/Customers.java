@@ -18,7 +18,6 @@ import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -98,8 +97,7 @@ final class Customers {
     }
 
     /** Adds the customers on the first host. */
-    Customers(Machines machines, List<String> hosts, boolean hasFix)
-            throws IOException, GeneralSecurityException, ConfigError {
+    Customers(Machines machines, List<String> hosts) throws IOException, GeneralSecurityException, ConfigError {
         this.hosts = hosts;
         Path home = machines.home(hosts.get(0));
         token = machines.quietly(hosts.get(0), "tally venue customer HTTP")
@@ -140,10 +138,8 @@ final class Customers {
             trusted.store(out, "trusted".toCharArray());
         }
         fix = StockFixClient.overTls("FIX", fixToken, hosts, store, "trusted");
-        flows = new ArrayList<>(List.of(new Flow("TLS", this::overTls), new Flow("HTTP", this::overHttp)));
-        if (hasFix) {
-            flows.add(new Flow("FIX", this::overFix));
-        }
+        flows = List.of(
+                new Flow("TLS", this::overTls), new Flow("FIX", this::overFix), new Flow("HTTP", this::overHttp));
     }
 
     private void overTls(int number) {

@@ -59,8 +59,7 @@ public final class HostsTrial {
     private void run(String step) throws Exception {
         switch (step) {
             case "start" -> start();
-            case "load" -> load(false);
-            case "load-with-fix" -> load(true);
+            case "load" -> load();
             case "lose-one" -> lose(exporter());
             case "lose-each" -> HOSTS.forEach(this::loseAndBringBack);
             case "restart-leader" -> restart(leader(), "node");
@@ -68,6 +67,7 @@ public final class HostsTrial {
             case "replace" -> replace();
             case "count" -> count();
             case "move" -> move();
+            case "renew" -> renew();
             case "take-over" -> takeOver();
             default -> throw new IllegalArgumentException(step);
         }
@@ -92,7 +92,11 @@ public final class HostsTrial {
 
     private void awaitAllUp() {
         await("all parts", () -> HOSTS.stream().allMatch(this::isServing));
-        await("all parts", () -> machines.quietly(FIRST, "tally venue status").exitCode() == 0);
+        awaitStatus(FIRST);
+    }
+
+    private void awaitStatus(String host) {
+        await("all parts", () -> machines.quietly(host, "tally venue status").exitCode() == 0);
     }
 
     /** Much cheaper than the status command. */
@@ -109,7 +113,7 @@ public final class HostsTrial {
     }
 
     /** Moves the export to PostgreSQL, host by host, and lets customers trade. */
-    private void load(boolean hasFix) throws Exception {
+    private void load() throws Exception {
         Path data = machines.home("postgres");
         postgres = EmbeddedPostgres.builder()
                 .setPort(5432)
@@ -122,7 +126,7 @@ public final class HostsTrial {
         Path file = machines.home(FIRST).resolve("venue/venue.conf");
         Files.writeString(file, ConfFile.read(file).with("export", STORE).text());
         machines.follow("## Changes and new builds");
-        customers = new Customers(machines, HOSTS, hasFix);
+        customers = new Customers(machines, HOSTS);
         customers.longestWaits();
     }
 
@@ -209,19 +213,29 @@ public final class HostsTrial {
         machines.note("longest waits: " + customers.longestWaits());
     }
 
-    /** The dead host's disk is gone, and its address stays. */
     private void replace() throws IOException {
+        replaceThird();
+        awaitAllUp();
+        machines.note("longest waits: " + customers.longestWaits());
+    }
+
+    /** The dead host's disk is gone, and its address stays. */
+    private void replaceThird() throws IOException {
         machines.cutPower(THIRD);
         machines.quietly(THIRD, "rm -r venue").done();
         machines.follow("## Replace a host");
-        awaitAllUp();
-        assertEquals(
-                0,
-                machines.quietly(THIRD, "tally venue status --json")
-                        .json()
-                        .path("warnings")
-                        .size());
-        machines.note("longest waits: " + customers.longestWaits());
+        awaitStatus(THIRD);
+        Typed status = machines.quietly(THIRD, "tally venue status --json");
+        assertEquals(0, status.json().path("warnings").size(), status::toString);
+    }
+
+    /** After a move. The new third node is part of the majority while each of the others restarts. */
+    private void renew() throws IOException {
+        replaceThird();
+        for (String host : List.of(FIRST, SECOND)) {
+            machines.on(host, UP + " --restart node").says("restarting node");
+        }
+        machines.on(THIRD, "tally order status 1").says("10.05");
     }
 
     /** Every acknowledged order is in the store once, and the store equals the record. */
@@ -252,7 +266,7 @@ public final class HostsTrial {
                 .done();
         machines.on(FIRST, "tally order buy 7 ABC at 10.05 gtc").done();
         machines.follow("## From one machine to three");
-        await("all parts", () -> machines.quietly(SECOND, "tally venue status").exitCode() == 0);
+        awaitStatus(SECOND);
         machines.on(THIRD, "tally order status 1").says("10.05");
     }
 
@@ -285,9 +299,7 @@ public final class HostsTrial {
                     .done();
         }
         machines.follow("Repeat the restore there");
-        await(
-                "all parts",
-                () -> machines.quietly(site.get(0), "tally venue status").exitCode() == 0);
+        awaitStatus(site.get(0));
         machines.on(site.get(0), "tally venue open --keep-orders && tally order status " + order)
                 .says("10.06");
         HOSTS.forEach(host -> machines.on(host, UP));

@@ -51,6 +51,8 @@ final class Machines {
                 "PATH", bin + ":" + System.getenv("PATH"), "XDG_CACHE_HOME", folder + "/no-cache", "no_proxy", "*"));
         on(DESK, "ip link set lo up && ip link add br0 up type bridge && ip addr add " + DESK + "/24 dev br0")
                 .done();
+        // QuickFIX/J 2.3.1 has no setting for its connect timeout, and would try a dead host for a minute.
+        Files.writeString(Path.of("/proc/sys/net/ipv4/tcp_syn_retries"), "1");
     }
 
     private static void script(Path file, String line) throws IOException {

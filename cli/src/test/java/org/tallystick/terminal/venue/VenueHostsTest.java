@@ -17,7 +17,6 @@ import org.tallystick.codecs.JvmFlags;
 
 /** Runs the commands of docs/operating/hosts.md in network namespaces. {@link HostsTrial} has the steps. */
 @Tag("process")
-@Tag("alone")
 @Timeout(value = 2400, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class VenueHostsTest {
     /** The kernel ends all processes of the trial with the first. */
@@ -37,6 +36,12 @@ final class VenueHostsTest {
     private Path dir;
 
     @Test
+    void shouldMoveToThreeHostsAndReplaceOne() throws IOException {
+        run("move", "renew");
+    }
+
+    @Test
+    @Tag("alone")
     void shouldTradeAndKeepTheRecordThroughTheLossOfAHost() throws IOException {
         run("start", "load", "lose-one", "count");
     }
@@ -44,7 +49,7 @@ final class VenueHostsTest {
     @Test
     @Tag("campaign")
     void shouldSurviveTheLossRestartAndReplacementOfEveryHost() throws IOException {
-        run("start", "load-with-fix", "restart-leader", "restart-all", "lose-each", "replace", "count");
+        run("start", "load", "restart-leader", "restart-all", "lose-each", "replace", "count");
     }
 
     @Test

@@ -69,7 +69,6 @@ public final class StockFixClient extends ApplicationAdapter implements AutoClos
         return new StockFixClient(
                 compId, token, hosts.stream().map(host -> host + ":9878").toList(), """
                 HeartBtInt=2
-                SocketConnectTimeout=2
                 SocketUseSSL=Y
                 SocketKeyStore=%s
                 SocketKeyStorePassword=%s
