@@ -41,15 +41,23 @@ record Part(
     /** Begins the JVM flag that marks its process. */
     static final String FLAG = "-Dtally.venue=";
 
+    private static final long FIRST_HEAP_MB = 32;
+    private static final long GATEWAY_FIRST_HEAP_MB = 192;
+
     static String text(InetSocketAddress address) {
         return address == null ? null : address.getHostString() + ":" + address.getPort();
     }
 
     /** Flags for the JVM of any part but a node. */
     List<String> jvmFlags(String heap) {
+        // A gateway's clients wait during each full collection, and a heap or metaspace that must grow takes one.
+        long firstMb = isGateway() ? Math.min(GATEWAY_FIRST_HEAP_MB, HeapNeed.megabytesOf(heap)) : FIRST_HEAP_MB;
         List<String> flags = new ArrayList<>(List.of(
-                "-Xms32m", "-XX:+ExitOnOutOfMemoryError", isGateway() ? "-XX:+UseParallelGC" : "-XX:+UseSerialGC"));
+                "-Xms" + firstMb + "m",
+                "-XX:+ExitOnOutOfMemoryError",
+                isGateway() ? "-XX:+UseParallelGC" : "-XX:+UseSerialGC"));
         if (isGateway()) {
+            flags.add("-XX:MetaspaceSize=128m");
             // A collection that takes every core delays the nodes.
             flags.add(
                     "-XX:ParallelGCThreads=" + Math.max(1, Runtime.getRuntime().availableProcessors() / 2));

@@ -164,7 +164,7 @@ final class VenueUnitsTest {
         Part gateway = new Part("gateway", null, kind, 0, 0, null, null, null, List.of(), null);
         Map<String, String> started = LauncherFlags.effective(gateway.jvmFlags(heap));
         Map<String, String> launched = LauncherFlags.of(dir, "-Xmx" + heap, command);
-        started.remove("-Xms", "-Xms32m");
+        started.remove("-Xms", "-Xms192m");
         Stream.of(started, launched)
                 .forEach(flags ->
                         flags.keySet().removeIf(name -> !name.matches(".*(Xms|New|HeapFree|Tenuring|Use.*GC).*")));
