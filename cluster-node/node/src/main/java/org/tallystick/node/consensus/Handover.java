@@ -31,6 +31,9 @@ final class Handover {
     /** A leader that was told to stop first keeps trading for a part of a heartbeat timeout, to see who else stops. */
     private static final int GRACES_IN_A_TIMEOUT = 10;
 
+    /** A former leader stays a moment, so that gateways need not change their leader and their source of events in one pause. */
+    private static final int LINGERS_IN_A_TIMEOUT = 4;
+
     private final ConsensusModule.Context context;
     private final ElectionInternals aeron;
     private final HandoverInternals module;
@@ -166,7 +169,7 @@ final class Handover {
             return false;
         }
         if (leaderId != self.id) {
-            return choice.doesMajorityFollow(nowNs);
+            return choice.doesMajorityFollow(nowNs) && nowNs - joinedNs >= timeoutNs / LINGERS_IN_A_TIMEOUT;
         }
         if (isInGrace || !isIn(ConsensusModule.State.ACTIVE) || isSnapshotRequested()) {
             return false;
