@@ -1,6 +1,7 @@
 package org.tallystick.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -169,6 +170,18 @@ class VenueSimulatorTest {
                         .filter(name -> counts.of(group).getOrDefault(name, 0L) == 0)
                         .toList(),
                 group + " that never occurred");
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @CsvSource({
+        "4612, take-over:0:625272 all-clocks-wrong:1:57692 ShardExcessRequest:1:925655 next-day:0:353335 take-over:0:612730",
+        "5089, wrong-clock:0:810553 take-over:0:96349 next-day:0:978948 take-over:0:458443 back-up-and-purge:1:462082 wait:1:557136 take-over:1:408374"
+    })
+    void shouldRetireASiteWhoseGenerationIsLaterThanItsBackup(long seed, String steps) {
+        assertNull(new Simulation(seed, 0, Set.of())
+                .run(Stream.of(steps.split(" ")).map(Step::parse).toList(), null)
+                .failure());
     }
 
     @Test

@@ -7,8 +7,6 @@ import org.tallystick.archive.source.LogReader;
 import org.tallystick.archive.source.NodeLostException;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.source.Text;
-import org.tallystick.codecs.events.ExchangeRestoredDecoder;
-import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.StorageException;
@@ -76,8 +74,8 @@ final class Continuity {
             }
         }
         long from = low == 0 ? 1 : backup.manifest(low).eventSeq() + 1;
-        long generation = lastGeneration(node, from);
-        if (generation == 0 || generation <= lastGeneration(backup, from) || hasEndOf(last)) {
+        long generation = EventReader.lastGeneration(node, from);
+        if (generation == 0 || generation <= EventReader.lastGeneration(backup, from) || hasEndOf(last)) {
             return null;
         }
         return new Fork(low > 0 && isPurged(backup.manifest(low)) ? 0 : low, generation);
@@ -86,24 +84,6 @@ final class Continuity {
     private boolean isPurged(Manifest run) {
         return run.events().lastFrame().position() < node.events().startPosition()
                 || run.log().lastFrame().position() < node.log().startPosition();
-    }
-
-    private static long lastGeneration(NodeSource source, long fromSeq) {
-        long[] generation = {0};
-        try (EventReader reader = new EventReader(source, (seq, topic, templateId, buffer, offset, length) -> {
-            if (templateId == ExchangeRestoredDecoder.TEMPLATE_ID) {
-                generation[0] = new ExchangeRestoredDecoder()
-                        .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
-                        .generation();
-            }
-        })) {
-            reader.seekSeq(fromSeq);
-            boolean hasFrame;
-            do {
-                hasFrame = reader.next();
-            } while (hasFrame);
-        }
-        return generation[0];
     }
 
     private boolean hasLastFrame(Recording recording, Part part) {

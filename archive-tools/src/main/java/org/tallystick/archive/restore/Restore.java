@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.CloseHelper;
+import org.tallystick.archive.backup.Backup;
+import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.engine.session.Generations;
 import org.tallystick.node.NodeConfig;
@@ -40,6 +42,18 @@ public final class Restore {
                 CopyNote.write(taken.path());
             }
         }
+    }
+
+    /**
+     * The lowest id for a takeover from a backup. No clock enters it, so members that restore separately get the same.
+     *
+     * @param keepsAddresses whether the new members may have the old site's addresses. That site would then ignore a mark from
+     *     before its own generation, which after a wrong clock can be later than the record's time
+     */
+    public static long leastTakeoverId(Backup backup, boolean keepsAddresses) {
+        return Math.max(
+                backup.manifest().recordTime().toEpochMilli(),
+                keepsAddresses ? EventReader.lastGeneration(backup, 1) + 1 : 1);
     }
 
     /** Restores a cluster that is not known to be a shard. */

@@ -11,6 +11,7 @@ import org.tallystick.client.FrameReader;
 import org.tallystick.client.internal.EventRecord;
 import org.tallystick.codecs.FrameSplitter;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.events.ExchangeRestoredDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.internal.ClockResetRules;
@@ -250,6 +251,25 @@ public final class EventReader implements RecordedStream.Reader {
             }
             return reader.logPositionBehind == UNKNOWN ? Long.MAX_VALUE : reader.logPositionBehind;
         }
+    }
+
+    /** The generation of the last restore among the events from {@code fromSeq} on, which it reads all; 0 if there is none. */
+    public static long lastGeneration(NodeSource source, long fromSeq) {
+        long[] generation = {0};
+        try (EventReader reader = new EventReader(source, (seq, topic, templateId, buffer, offset, length) -> {
+            if (templateId == ExchangeRestoredDecoder.TEMPLATE_ID) {
+                generation[0] = new ExchangeRestoredDecoder()
+                        .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
+                        .generation();
+            }
+        })) {
+            reader.seekSeq(fromSeq);
+            boolean hasFrame;
+            do {
+                hasFrame = reader.next();
+            } while (hasFrame);
+        }
+        return generation[0];
     }
 
     /** Log position of the last frame that a node recorded; 0 if there is none. */

@@ -216,8 +216,10 @@ final class Takeover {
 
     private TakeoverMark sign(NodeConfig node) {
         // The id goes into the log, so members that restore separately must not take it from their clocks.
+        boolean keepsAddresses = node.members().size() > 1
+                && (plan.saved.members.isEmpty() || node.members().equals(Member.parse(plan.saved.members)));
         long id = Math.max(
-                plan.backup.manifest().recordTime().toEpochMilli(),
+                Restore.leastTakeoverId(plan.backup, keepsAddresses),
                 separateMembers.isEmpty() ? System.currentTimeMillis() : 1);
         id = Math.max(id, earlier.isEmpty() ? 0 : earlier.get(0).id() + 1);
         Stream.ofNullable(node.access().nodeKey()).forEach(keys::add);

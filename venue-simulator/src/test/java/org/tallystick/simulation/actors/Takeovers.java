@@ -177,9 +177,11 @@ public final class Takeovers implements Part {
                 true);
     }
 
-    /** As the restore command chooses for members that restore separately: the copy's time, but above all earlier marks. */
+    /** As the restore command chooses for members that restore separately: the copy's time, but above its generation and all earlier marks. */
     private long takeoverIdOf(Shard shard, SavedShard copy) {
-        return Math.max(TimeUnit.NANOSECONDS.toMillis(copy.timeNs()), takeoverIds[shard.number()] + 1);
+        return Math.max(
+                TimeUnit.NANOSECONDS.toMillis(copy.timeNs()),
+                Math.max(copy.generation(), takeoverIds[shard.number()]) + 1);
     }
 
     private long newTakeoverId(Shard shard) {

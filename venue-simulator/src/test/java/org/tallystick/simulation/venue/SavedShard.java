@@ -13,6 +13,7 @@ public record SavedShard(
         List<Entry> entries,
         long position,
         long timeNs,
+        long generation,
         long eventSeq,
         long runningHash,
         long stateHash,

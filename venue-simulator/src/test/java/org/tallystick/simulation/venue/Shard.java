@@ -252,6 +252,7 @@ public final class Shard {
                 List.copyOf(entries),
                 position,
                 logTimeNs,
+                engine.venue().generation(),
                 engine.eventSeq(),
                 engine.runningHash(),
                 engine.stateHash(),

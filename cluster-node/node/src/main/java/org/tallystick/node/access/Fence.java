@@ -102,8 +102,8 @@ public final class Fence {
 
     /**
      * Whether the mark is that of a member which was restored from another copy of the old site's backup than this site. The id
-     * of such a mark is the time of that copy. A takeover of this site has a time from after this site began. After a wrong
-     * clock the generation can lie in the future, and then every mark counts, because two open sites are worse than none.
+     * of such a mark is the time of that copy. A takeover from this site's own backup has an id above its generation. While
+     * that lies in the future, as after a wrong clock, every mark counts, because two open sites are worse than none.
      */
     private boolean hasNeverRun(TakeoverMark mark) {
         return mark.id() < takeoverRanMs
