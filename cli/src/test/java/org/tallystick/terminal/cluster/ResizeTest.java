@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.archive.replay.FrameHandler;
 import org.tallystick.archive.replay.LogReplay;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.client.ConnectionListener;
@@ -207,19 +208,26 @@ final class ResizeTest {
         cluster(DONE, "upgrade", "from now on");
     }
 
-    /** A majority judges a block, so a slow member's hash may always be missing from the latest. */
+    /**
+     * A majority judges a block, so a slow member's hash may always be missing from the latest. This replays the log, because
+     * during a snapshot the leader takes neither connections nor hashes.
+     */
     private boolean hasAgreedBlock(int members) {
-        // The leader takes neither connections nor hashes during a snapshot, so let a block pass between two.
         long seq = lastSeq();
         Polling.await("the end of a block", () -> lastSeq() > seq);
-        cluster().snapshot(Polling.TIMEOUT);
-        NodeFolder node = NodeFolder.open(data(members - 1));
-        Blocks blocks = LogReplay.engineOf(node, node.snapshots().get(0)).blocks();
+        Blocks blocks = replayedBlocks(NodeFolder.open(data(members - 1)));
         assertEquals(Blocks.NONE, blocks.disputedBlock());
         assertEquals(Blocks.NONE, blocks.divergedBlock(members - 1));
         return LongStream.rangeClosed(blocks.firstInWindow(), blocks.judgedBlock())
                 .mapToObj(blocks::report)
                 .anyMatch(hashes -> hashes != null && hashes.memberCount() == members && hashes.reported() == members);
+    }
+
+    private static Blocks replayedBlocks(NodeFolder node) {
+        try (LogReplay replay = LogReplay.fromOldest(node, node.committed(), FrameHandler.NONE)) {
+            Polling.await(() -> !replay.next(), () -> {});
+            return replay.engine().blocks();
+        }
     }
 
     private long lastSeq() {

@@ -78,7 +78,7 @@ class MovingMembersTest {
                 move(cluster, follower, client, session);
                 move(cluster, leader, client, session);
                 String said = cluster.node(third).said();
-                assertTrue(said.contains("eos=true"), () -> "the log's end began the election: " + said);
+                assertTrue(said.contains("the leader hands over"), said);
 
                 // Only members that have moved are left, and no name resolves.
                 for (int id = 0; id < 3; id++) {

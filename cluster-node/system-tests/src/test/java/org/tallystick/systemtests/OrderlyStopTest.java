@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.tallystick.testing.Polling;
 
 /** Each node of three gets SIGTERM in turn, the leader first. */
 @Timeout(300)
@@ -45,6 +46,8 @@ class OrderlyStopTest {
         int last = cluster.follower();
         cluster.stopNode(second);
         assertStopped(second, "stops without a handover: no majority reports that it stays");
+        // The end of the log begins the election, and not the heartbeat timeout.
+        Polling.until(cluster.node(last)::said, said -> said.contains("eos=true"));
         cluster.stopNode(last);
         assertStopped(last);
     }
