@@ -16,7 +16,9 @@ final class TakeoverIdTest {
     @Test
     void shouldExceedAGenerationThatIsLaterThanTheRecord(@TempDir Path dir) throws IOException {
         Scenario site = new Scenario(ClockMode.LOG)
-                .open(genesis -> genesis.rulesVersion = 5)
+                .open(genesis -> {
+                    genesis.rulesVersion = 5;
+                })
                 .takeOver(1)
                 .timer(10);
         try (BackupWriter writer = BackupWriter.open(dir)) {
