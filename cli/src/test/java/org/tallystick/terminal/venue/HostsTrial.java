@@ -229,14 +229,14 @@ public final class HostsTrial {
         assertEquals(0, status.json().path("warnings").size(), status::toString);
     }
 
-        /** After a move. The first node may restart only because the new third one is part of the majority. */
+    /** After a move. The first node may restart only because the new third one is part of the majority. */
     private void renew() throws IOException {
         replaceThird();
         machines.on(FIRST, UP + " --restart node").says("restarting node");
         machines.on(SECOND, "tally order status 1").says("10.05");
     }
 
-/** Every acknowledged order is in the store once, and the store equals the record. */
+    /** Every acknowledged order is in the store once, and the store equals the record. */
     private void count() {
         customers.stop();
         for (Customers.Flow flow : customers.flows) {
