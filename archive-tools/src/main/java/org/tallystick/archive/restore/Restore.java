@@ -51,9 +51,13 @@ public final class Restore {
      *     before its own generation, which after a wrong clock can be later than the record's time
      */
     public static long leastTakeoverId(Backup backup, boolean keepsAddresses) {
-        return Math.max(
-                backup.manifest().recordTime().toEpochMilli(),
-                keepsAddresses ? EventReader.lastGeneration(backup, 1) + 1 : 1);
+        long recordMs = backup.manifest().recordTime().toEpochMilli();
+        try {
+            return Math.max(recordMs, keepsAddresses ? EventReader.lastGeneration(backup, 1) + 1 : 1);
+        } catch (StorageException e) {
+            // The damage may lie after the restore point. The restore itself checks what it copies.
+            return recordMs;
+        }
     }
 
     /** Restores a cluster that is not known to be a shard. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,5 +32,8 @@ final class TakeoverIdTest {
 
         assertEquals(generation + 1, Restore.leastTakeoverId(backup, true));
         assertEquals(recordMs, Restore.leastTakeoverId(backup, false));
+
+        Files.delete(backup.events().segment(0));
+        assertEquals(recordMs, Restore.leastTakeoverId(backup, true), "damage must not prevent a takeover");
     }
 }
