@@ -16,9 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.ContradictingNodesException;
+import org.tallystick.client.RestartException;
+import org.tallystick.client.RestartPoint;
 import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.trading.Dialog;
 import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.client.trading.Trader;
+import org.tallystick.client.trading.TraderConfig;
+import org.tallystick.client.trading.TraderListener;
 import org.tallystick.client.trading.TradingException;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.node.local.LocalCluster;
@@ -42,7 +47,11 @@ final class RunningClientsTest {
                 MarketSetup market = MarketSetup.on(exchange);
                 MarketFeed feed = new MarketFeed().connect(exchange.publicFeedConfig())) {
             Trader alice = market.instrument("ABC").participant("ALICE").trader("ALICE");
+            TraderConfig desk = TraderConfig.of("ALICE", "desk");
+            RestartPoint inBackup = bid(exchange, desk);
+            run("order sell 1 ABC at 11 --as ALICE --cluster @/c");
             run("backup create --cluster @/c --to @/b");
+            RestartPoint lost = bid(exchange, desk);
             for (int i = 0; i < 5; i++) {
                 run("order buy 1 ABC at 10 --as ALICE --cluster @/c");
             }
@@ -64,7 +73,27 @@ final class RunningClientsTest {
                         .getMessage();
                 assertTrue(ofTrader.contains(named), ofTrader);
             }
+            assertEquals(
+                    RestartException.Reason.LOST_IN_RESTORE,
+                    assertThrows(RestartException.class, () -> Trader.connect(exchange, desk.restartFrom(lost)))
+                            .reason());
+            List<Long> fills = new ArrayList<>();
+            TraderListener listener = new TraderListener() {
+                @Override
+                public void onFill(Dialog order, long price, long quantity) {
+                    fills.add(price);
+                }
+            };
+            Trader.connect(exchange, desk.restartFrom(inBackup), listener).close();
+            assertEquals(List.of(11_00L), fills);
             run("log verify --dir @/c/node-0 --dir @/b");
+        }
+    }
+
+    private static RestartPoint bid(RemoteExchange exchange, TraderConfig config) {
+        try (Trader trader = Trader.connect(exchange, config)) {
+            trader.place(trader.order("ABC").buy(1).limit(11_00)).join();
+            return trader.restartPoint();
         }
     }
 

@@ -81,7 +81,7 @@ final class AnswerRouter {
                     if (header.version() > 0 && templateId != MassQuoteReportDecoder.TEMPLATE_ID) {
                         dialog.unacknowledged().expectLongReports();
                     }
-                    dialog.onReport(message, 0, templateId);
+                    dialog.onReport(message, templateId);
                 }
             }
         } else {

@@ -280,7 +280,7 @@ public final class ExchangeConnection implements AutoCloseable {
     }
 
     /**
-     * Polls until a session is established.
+     * Polls until a session is established. Reading missed reports from a history does not count towards the timeout.
      *
      * @param session that was opened on this connection
      * @return whether it is; false where it was refused, has ended, or the time ran out
@@ -289,6 +289,9 @@ public final class ExchangeConnection implements AutoCloseable {
         long deadlineNs = clock.nanoTime() + timeout.toNanos();
         while (!session.isEstablished() && !session.isEnded() && clock.nanoTime() - deadlineNs < 0) {
             idle.idle(poll());
+            if (session.isRecovering()) {
+                deadlineNs = clock.nanoTime() + timeout.toNanos();
+            }
         }
         return session.isEstablished();
     }
@@ -511,6 +514,21 @@ public final class ExchangeConnection implements AutoCloseable {
         @Override
         public ReportRecovery recover(ReportRecovery.Session session, long fromReportSeq) {
             return recoveries.begin(session, fromReportSeq);
+        }
+
+        @Override
+        public ReportRecovery defer(ReportRecovery.Session session, long fromReportSeq) {
+            return recoveries.defer(session, fromReportSeq);
+        }
+
+        @Override
+        public long clusterId() {
+            return hasKey() ? link.proof().clusterId() : 0;
+        }
+
+        @Override
+        public void onTakeoverKnown(long clusterId, long takeoverId) {
+            site.seen().add(clusterId, takeoverId);
         }
 
         @Override

@@ -46,7 +46,6 @@ public final class ExchangeSession extends ExchangeCommands {
     /** Result: the connection has ended. */
     public static final long CLOSED = -5;
 
-    private final SessionConfig config;
     private final SessionDialog dialog;
     private final UnsafeBuffer keyBytes =
             new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + RequestKeyEncoder.BLOCK_LENGTH]);
@@ -63,8 +62,91 @@ public final class ExchangeSession extends ExchangeCommands {
     private boolean isAheadOfCancel;
 
     ExchangeSession(Outbound connection, SessionConfig config, SessionListener listener) {
-        this.config = config;
         this.dialog = new SessionDialog(connection, this, config, listener);
+    }
+
+    /**
+     * Continues where an earlier run of the program has stopped. The listener gets each report after the point, or is told of its
+     * loss, before {@link SessionListener#onEstablished}; until then, nothing can be sent. If the exchange contradicts the point,
+     * the listener gets {@code onRefused(BAD_SEQUENCE)}, and {@link #restartRejection} says why.
+     *
+     * @param point from {@link #restartPoint} of the earlier run
+     * @return this session
+     * @throws RestartException      if the point names another participant or session; this session then ends
+     * @throws IllegalStateException if the session has been negotiated, or its configuration has a {@code fromReportSeq}
+     */
+    public ExchangeSession restartFrom(RestartPoint point) {
+        checkNotNegotiated("restartFrom");
+        if (config().fromReportSeq() != 0) {
+            throw new IllegalStateException("give either a restart point or fromReportSeq, not both");
+        }
+        dialog.delivery().restartFrom(point);
+        if (restartRejection() != null) {
+            throw restartRejection();
+        }
+        return this;
+    }
+
+    /**
+     * Makes the session's orders end with the program: at once when the session is terminated or its connection closes, and after
+     * 10 s without a poll. Orders that an earlier run has left are cancelled before the session is established. Orders marked {@code
+     * keepOnDisconnect}, limit-if-touched orders and alerts stay.
+     *
+     * @return this session
+     * @throws IllegalStateException if the session has been negotiated, or its configuration has another cancel-on-disconnect
+     */
+    public ExchangeSession cancelOnExit() {
+        checkNotNegotiated("cancelOnExit");
+        dialog.cancelOnExit();
+        return this;
+    }
+
+    private void checkNotNegotiated(String method) {
+        if (sessionId() != 0) {
+            throw new IllegalStateException("call " + method + " right after openSession, before the next poll");
+        }
+    }
+
+    /**
+     * {@return the point after the last delivered report, which in a listener is the report at hand} Null until the session is
+     * established, unless {@link #restartFrom} was called. Each call allocates.
+     */
+    public RestartPoint restartPoint() {
+        return dialog.delivery().point(false);
+    }
+
+    /** {@return why the point of {@link #restartFrom} was rejected, or null} */
+    public RestartException restartRejection() {
+        return dialog.delivery().rejection();
+    }
+
+    /** {@return the point before the report at hand, for a listener that has not processed that report yet} */
+    @InternalApi
+    public RestartPoint restartPointAtReport() {
+        return dialog.delivery().point(true);
+    }
+
+    /**
+     * Holds all reports until {@link #releaseReports}, except for the lists of instruments, assets and accounts. Call it before
+     * the first poll. The session is established before the listener gets any missed report.
+     *
+     * @param onListsLost runs if the answer to a list request may never come
+     */
+    @InternalApi
+    public void deferReports(Runnable onListsLost) {
+        dialog.delivery().defer(onListsLost);
+    }
+
+    /** {@return the number after the last deferred report} Those reports follow in the next polls. */
+    @InternalApi
+    public long releaseReports() {
+        return dialog.delivery().release();
+    }
+
+    /** {@return whether reports are being read from a history} */
+    @InternalApi
+    public boolean isRecovering() {
+        return dialog.delivery().isReadingBacklog();
     }
 
     /**
@@ -193,7 +275,7 @@ public final class ExchangeSession extends ExchangeCommands {
 
     /** {@return whether messages may be sent} */
     public boolean isEstablished() {
-        return dialog.state() == SessionDialog.State.ESTABLISHED;
+        return dialog.takesCommands();
     }
 
     /** {@return whether the attachment was refused or has ended, so that nothing will come any more} */
@@ -233,7 +315,7 @@ public final class ExchangeSession extends ExchangeCommands {
 
     /** {@return the reportSeq of the next report} */
     public long nextReportSeq() {
-        return dialog.nextReportSeq();
+        return dialog.delivery().nextSeq();
     }
 
     /** {@return how many messages were sent and not yet answered, with those that are being sent again} */
@@ -243,7 +325,7 @@ public final class ExchangeSession extends ExchangeCommands {
 
     /** {@return how the session was attached} */
     public SessionConfig config() {
-        return config;
+        return dialog.config();
     }
 
     SessionDialog dialog() {

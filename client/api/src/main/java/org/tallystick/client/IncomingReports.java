@@ -124,9 +124,15 @@ final class IncomingReports {
     }
 
     /** These are gone for good. */
-    void onLost(long fromSeq, long toSeq) {
+    void onLost(long fromSeq, long toSeq, boolean mayHoldFills) {
         losses++;
-        listener.onReportsLost(fromSeq, toSeq);
+        try {
+            if (mayHoldFills) {
+                listener.onHistoryMissing(fromSeq, toSeq);
+            }
+        } finally {
+            listener.onReportsLost(fromSeq, toSeq);
+        }
     }
 
     /** The next report has come. */

@@ -46,6 +46,19 @@ interface Outbound {
         return null;
     }
 
+    /** Holds a session's reports until the result is resumed, and then recovers any that are missing. */
+    default ReportRecovery defer(ReportRecovery.Session session, long fromReportSeq) {
+        throw new UnsupportedOperationException("this connection cannot defer reports");
+    }
+
+    /** The cluster id in the key's challenge; 0 without a key. */
+    default long clusterId() {
+        return 0;
+    }
+
+    /** Makes the connection leave every site that lacks this takeover. */
+    default void onTakeoverKnown(long clusterId, long takeoverId) {}
+
     /** Whether the connection proved a key; then a new token follows from the newest attach id. */
     default boolean hasKey() {
         return false;

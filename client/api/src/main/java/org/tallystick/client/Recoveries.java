@@ -27,13 +27,25 @@ final class Recoveries implements AutoCloseable {
 
     /** Returns null if there is no history to ask. */
     ReportRecovery begin(ReportRecovery.Session session, long fromReportSeq) {
-        EventStreamConfig config = timeout.isZero() ? null : history();
-        if (config == null || config.feeds().isEmpty()) {
-            return null;
-        }
-        ReportRecovery recovery = new ReportRecovery(session, fromReportSeq, to -> open(config, session, to));
+        EventStreamConfig config = usableHistory();
+        return config == null ? null : add(session, fromReportSeq, config);
+    }
+
+    /** Returns a paused recovery, with or without a history. */
+    ReportRecovery defer(ReportRecovery.Session session, long fromReportSeq) {
+        return add(session, fromReportSeq, usableHistory()).pause();
+    }
+
+    private ReportRecovery add(ReportRecovery.Session session, long fromReportSeq, EventStreamConfig config) {
+        ReportRecovery recovery =
+                new ReportRecovery(session, fromReportSeq, to -> config == null ? null : open(config, session, to));
         running.add(recovery);
         return recovery;
+    }
+
+    private EventStreamConfig usableHistory() {
+        EventStreamConfig config = timeout.isZero() ? null : history();
+        return config == null || config.feeds().isEmpty() ? null : config;
     }
 
     private EventStreamConfig history() {

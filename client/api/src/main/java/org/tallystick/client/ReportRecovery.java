@@ -29,6 +29,7 @@ final class ReportRecovery implements AutoCloseable {
     private boolean isFull;
     private GapReader gap;
     private long nextSeq;
+    private boolean isPaused;
     private boolean isClosed;
 
     /** What it needs of the session layer. */
@@ -39,7 +40,8 @@ final class ReportRecovery implements AutoCloseable {
         /** The next report, alone in its buffer. */
         void deliver(DirectBuffer report);
 
-        void onLost(long fromReportSeq, long nextReportSeq);
+        /** A history has skipped the lost numbers from {@code uncoveredBelow} on. No history has answered for the others. */
+        void onLost(long fromReportSeq, long nextReportSeq, long uncoveredBelow);
 
         /** Reports may go straight to the listener again. */
         void onRecovered();
@@ -57,6 +59,20 @@ final class ReportRecovery implements AutoCloseable {
         return nextSeq;
     }
 
+    /** Delivers nothing until {@link #resume}, and holds any number of reports meanwhile. */
+    ReportRecovery pause() {
+        isPaused = true;
+        return this;
+    }
+
+    void resume() {
+        isPaused = false;
+    }
+
+    boolean isPaused() {
+        return isPaused;
+    }
+
     /** Once it is, it stays so. */
     boolean isFull() {
         return isFull;
@@ -68,13 +84,13 @@ final class ReportRecovery implements AutoCloseable {
         report.getBytes(0, bytes);
         held.add(bytes);
         heldBytes += bytes.length;
-        isFull = heldBytes >= MAX_HELD_BYTES;
+        isFull = !isPaused && heldBytes >= MAX_HELD_BYTES;
     }
 
     /** Returns how much was done. After a listener has thrown, it continues with the next report. */
     int poll() {
         int work = 0;
-        while (work < STEPS_A_POLL && !isClosed && step()) {
+        while (work < STEPS_A_POLL && !isClosed && !isPaused && step()) {
             work++;
         }
         return work;
@@ -92,7 +108,7 @@ final class ReportRecovery implements AutoCloseable {
         if (nextSeq < firstHeld) {
             gap = gaps.apply(firstHeld);
             if (gap == null) {
-                loseBelow(firstHeld);
+                loseBelow(firstHeld, firstHeld);
             }
         } else if (held.isEmpty()) {
             close();
@@ -108,7 +124,7 @@ final class ReportRecovery implements AutoCloseable {
     private boolean readGap() {
         long found = nextSeq == gap.end() ? nextSeq : gap.poll(nextSeq);
         if (found > nextSeq) {
-            loseBelow(found);
+            loseBelow(found, gap.uncoveredBelow());
         } else if (found == gap.end()) {
             gap.close();
             gap = null;
@@ -119,10 +135,10 @@ final class ReportRecovery implements AutoCloseable {
         return found != GapReader.NOT_YET;
     }
 
-    private void loseBelow(long seq) {
+    private void loseBelow(long seq, long uncoveredBelow) {
         long from = nextSeq;
         nextSeq = seq;
-        session.onLost(from, seq);
+        session.onLost(from, seq, uncoveredBelow);
     }
 
     boolean isClosed() {

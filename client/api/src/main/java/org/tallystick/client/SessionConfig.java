@@ -114,6 +114,37 @@ public record SessionConfig(
         return with(fromReportSeq, maxUnacknowledged, retryAfter, idleInterval, age);
     }
 
+    /**
+     * Changes when the exchange cancels the session's orders. To end them at every end of the program, use {@link
+     * ExchangeSession#cancelOnExit} instead.
+     *
+     * @param mode   which ends of the attachment start the window
+     * @param window how long the session may be absent before its orders are cancelled, up to an hour
+     * @return the changed configuration
+     */
+    public SessionConfig cancelOnDisconnect(CancelOnDisconnect mode, Duration window) {
+        return new SessionConfig(
+                participant,
+                session,
+                fromReportSeq,
+                mode,
+                window,
+                maxUnacknowledged,
+                bufferLength,
+                retryAfter,
+                idleInterval,
+                maxAge);
+    }
+
+    SessionConfig forCancelOnExit() {
+        if (cancelOnDisconnect != CancelOnDisconnect.NEVER && cancelOnDisconnect != CancelOnDisconnect.BOTH
+                || !cancelWindow.isZero()) {
+            throw new IllegalStateException("cancelOnExit means BOTH without a window, and the configuration has "
+                    + cancelOnDisconnect + " with a window of " + cancelWindow.toMillis() + " ms");
+        }
+        return cancelOnDisconnect(CancelOnDisconnect.BOTH, Duration.ZERO);
+    }
+
     /** The same session, with what can be refined. */
     private SessionConfig with(
             long newFromReportSeq,

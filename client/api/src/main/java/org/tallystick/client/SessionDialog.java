@@ -3,13 +3,11 @@ package org.tallystick.client;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.bundle.internal.BundledRows;
 import org.tallystick.codecs.entry.AlreadyAppliedDecoder;
 import org.tallystick.codecs.entry.EstablishmentAckDecoder;
 import org.tallystick.codecs.entry.EstablishmentRejectDecoder;
-import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.entry.NegotiationRejectDecoder;
 import org.tallystick.codecs.entry.NegotiationResponseDecoder;
@@ -18,7 +16,6 @@ import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.entry.RetransmitRejectDecoder;
 import org.tallystick.codecs.entry.SequenceDecoder;
 import org.tallystick.codecs.entry.TerminateDecoder;
-import org.tallystick.codecs.feed.ReportsRequestEncoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TerminationReason;
 
@@ -30,6 +27,8 @@ final class SessionDialog {
         DETACHED,
         NEGOTIATING,
         ESTABLISHING,
+        /** Established only in order to terminate, which cancels the orders that an earlier program has left. */
+        CANCELLING,
         ESTABLISHED,
         /** The user has ended it, the exchange has not confirmed that. */
         TERMINATING,
@@ -37,11 +36,8 @@ final class SessionDialog {
         TERMINATED
     }
 
-    private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
-
     private final Outbound connection;
     private final ExchangeSession session;
-    private final SessionConfig config;
     private final SessionListener listener;
     private final long retryAfterNs;
     private final long idleIntervalNs;
@@ -49,10 +45,11 @@ final class SessionDialog {
     private final UnacknowledgedMessages unacknowledged;
     private final Resending resending;
     private final IncomingReports reports;
-    private final ReportHeaderDecoder reportHeader = new ReportHeaderDecoder();
+    private final ReportDelivery delivery;
     /** By the number of their first event. */
     private final NavigableMap<Long, Long> generations = new TreeMap<>();
 
+    private SessionConfig config;
     private RequestObserver observer = new RequestObserver() {};
     private State state = State.DETACHED;
     private Enum<?> endReason;
@@ -69,15 +66,10 @@ final class SessionDialog {
     private boolean isDue;
     private long deadlineNs;
 
-    /** Null unless reports come from the history. */
-    private ReportRecovery recovery;
+    /** Whether the listener has been told that the session is established. A restart delays that. */
+    private boolean isAnnounced;
 
-    /** The exchange's next report when the attachment was negotiated. A history can number those before it. */
-    private long countedSeq;
-
-    // Of the reports that the listener has got.
-    private long knownLogPosition;
-    private long knownClientSeq;
+    private boolean mustCancelLeftovers;
 
     /** When the table of sessions looks at this one next; its own. */
     long scheduledNs;
@@ -102,6 +94,7 @@ final class SessionDialog {
                 config.maxAge().toNanos(),
                 seq -> observer.onGivenUp(seq, unacknowledged.isUnsupported(seq)));
         this.reports = new IncomingReports(config.fromReportSeq(), listener);
+        this.delivery = new ReportDelivery(this, reports, listener);
         this.deadlineNs = connection.nowNs() + retryAfterNs;
     }
 
@@ -115,6 +108,31 @@ final class SessionDialog {
 
     State state() {
         return state;
+    }
+
+    SessionConfig config() {
+        return config;
+    }
+
+    ReportDelivery delivery() {
+        return delivery;
+    }
+
+    RequestObserver observer() {
+        return observer;
+    }
+
+    boolean takesCommands() {
+        return state == State.ESTABLISHED && (isAnnounced || !delivery.isCatchingUp());
+    }
+
+    boolean takesReports() {
+        return hasBeenEstablished && !isOver() && state != State.TERMINATING;
+    }
+
+    void cancelOnExit() {
+        config = config.forCancelOnExit();
+        mustCancelLeftovers = true;
     }
 
     /** Whether nothing will come of it any more. */
@@ -169,10 +187,6 @@ final class SessionDialog {
         return token;
     }
 
-    long nextReportSeq() {
-        return recovery == null ? reports.nextSeq() : recovery.nextSeq();
-    }
-
     long deadlineNs() {
         return deadlineNs;
     }
@@ -208,9 +222,9 @@ final class SessionDialog {
 
     void terminate() {
         switch (state) {
-            case ESTABLISHED, ESTABLISHING -> {
+            case ESTABLISHED, ESTABLISHING, CANCELLING -> {
                 state = State.TERMINATING;
-                CloseHelper.close(recovery);
+                delivery.close();
                 isDue = true;
                 workOrWake();
             }
@@ -242,7 +256,7 @@ final class SessionDialog {
         reports.onAttaching();
         isProbeDue = false;
         isDue = false;
-        if (hasBeenEstablished && !isConnectionLost) {
+        if (isAnnounced && !isConnectionLost) {
             isConnectionLost = true;
             listener.onDetached();
         }
@@ -250,6 +264,10 @@ final class SessionDialog {
 
     /** The leader has changed: ask at once what was lost. */
     void onNewLeader() {
+        askSoon();
+    }
+
+    void askSoon() {
         isDue = true;
         connection.wake(this);
     }
@@ -263,6 +281,9 @@ final class SessionDialog {
 
     /** Sends what is due; returns false where the connection takes no more now. */
     boolean work(long nowNs) {
+        if (!isAnnounced) {
+            announce();
+        }
         if (nowNs - deadlineNs >= 0) {
             isDue = true;
         }
@@ -276,16 +297,29 @@ final class SessionDialog {
         return state != State.ESTABLISHED || sendRequests() && resend();
     }
 
+    private void announce() {
+        if (state == State.ESTABLISHED && !delivery.isCatchingUp()) {
+            isAnnounced = true;
+            listener.onEstablished(session);
+        }
+    }
+
     private boolean sendOfState() {
         return switch (state) {
             case NEGOTIATING -> messages.negotiate(config, attachId, token);
-            case ESTABLISHING -> messages.establish(config, attachId, token, sessionId, reports.nextSeq());
+            case ESTABLISHING ->
+                messages.establish(
+                        config,
+                        attachId,
+                        token,
+                        sessionId,
+                        mustCancelLeftovers ? delivery.countedSeq() : reports.nextSeq());
             case ESTABLISHED -> {
                 reports.askAgain();
                 // Answered with what is missing, in either direction.
                 yield messages.sequence(token, sessionId, unacknowledged.nextSeq());
             }
-            case TERMINATING -> messages.terminate(token, sessionId);
+            case CANCELLING, TERMINATING -> messages.terminate(token, sessionId);
             default -> true;
         };
     }
@@ -321,14 +355,19 @@ final class SessionDialog {
         }
     }
 
+    void attachAgain() {
+        if (state == State.ESTABLISHED) {
+            attach();
+        }
+    }
+
     /** Begins an attachment with an id and a token of its own. */
     private void attach() {
         attachId = connection.newAttachId(this);
         token = connection.newToken();
         attachments++;
         state = State.NEGOTIATING;
-        isDue = true;
-        connection.wake(this);
+        askSoon();
     }
 
     /** An answer of the session layer to this attachment. */
@@ -360,8 +399,14 @@ final class SessionDialog {
             }
         }
         sessionId = response.sessionId();
-        countedSeq = response.nextReportSeq();
-        reports.beginAt(response.nextReportSeq());
+        if (!delivery.onNegotiated(
+                SessionIdentity.of(response, connection.clusterId(), generation()), response.nextReportSeq())) {
+            return;
+        }
+        mustCancelLeftovers &= response.nextClientSeq() > 1 && !delivery.isRejectionDue();
+        if (!mustCancelLeftovers) {
+            reports.beginAt(response.nextReportSeq());
+        }
         state = State.ESTABLISHING;
         isDue = true;
         workOrWake();
@@ -382,13 +427,19 @@ final class SessionDialog {
         if (state != State.ESTABLISHING || ack.attachId() != attachId) {
             return;
         }
-        boolean isFirst = !hasBeenEstablished;
-        boolean isBack = isConnectionLost;
-        if (isFirst) {
-            unacknowledged.reset(ack.nextClientSeq());
-        } else {
-            unacknowledged.acknowledgeBelow(ack.nextClientSeq());
+        if (mustCancelLeftovers) {
+            state = State.CANCELLING;
+            connection.onEstablished(this);
+            askSoon();
+            return;
         }
+        boolean isBack = isConnectionLost;
+        if (hasBeenEstablished) {
+            unacknowledged.acknowledgeBelow(ack.nextClientSeq());
+        } else {
+            unacknowledged.reset(ack.nextClientSeq());
+        }
+        boolean hasVersion5 = ack.actingVersion() >= BundledRows.MARKED_VERSION;
         resending.onAttached();
         state = State.ESTABLISHED;
         hasBeenEstablished = true;
@@ -398,12 +449,10 @@ final class SessionDialog {
         connection.onBundlesTaken(
                 ack.maxBundleCount() != EstablishmentAckDecoder.maxBundleCountNullValue(),
                 ack.maxRowCount() != EstablishmentAckDecoder.maxRowCountNullValue(),
-                ack.actingVersion() >= BundledRows.MARKED_VERSION);
+                hasVersion5);
         connection.onEstablished(this);
-        onEvictedBelow(ack.oldestReportSeq());
-        if (isFirst) {
-            listener.onEstablished(session);
-        } else if (isBack) {
+        delivery.onEstablished(ack.nextReportSeq(), ack.oldestReportSeq(), hasVersion5);
+        if (isBack) {
             listener.onReattached(session);
         }
         workOrWake();
@@ -445,7 +494,7 @@ final class SessionDialog {
             onReportsGivenBelow(sequence.nextSeq());
             return;
         }
-        if (recovery != null) {
+        if (delivery.isRecovering()) {
             return;
         }
         isAskingForEnd = false;
@@ -462,28 +511,21 @@ final class SessionDialog {
     void onRetransmitReject(RetransmitRejectDecoder reject) {
         if (reject.reason() == RejectReason.HISTORY_LOST && hasBeenEstablished) {
             // Everything from the oldest follows by itself.
-            onEvictedBelow(reject.oldestReportSeq());
-        }
-    }
-
-    private void onEvictedBelow(long oldestSeq) {
-        long from = reports.nextSeq();
-        if (oldestSeq <= from) {
-            return;
-        }
-        reports.skipTo(oldestSeq);
-        if (recovery == null && !isOver() && state != State.TERMINATING) {
-            recovery = connection.recover(new Recovering(), from);
-        }
-        if (recovery == null) {
-            reports.onLost(from, oldestSeq);
+            delivery.onEvictedBelow(reject.oldestReportSeq());
         }
     }
 
     void onTerminate(TerminateDecoder terminate) {
-        if (!isOver()) {
+        if (state == State.CANCELLING && terminate.reason() == TerminationReason.FINISHED) {
+            onLeftoversCancelled();
+        } else if (!isOver()) {
             end(terminate.reason());
         }
+    }
+
+    private void onLeftoversCancelled() {
+        mustCancelLeftovers = false;
+        attach();
     }
 
     void onMessageReject(MessageRejectDecoder reject) {
@@ -496,12 +538,16 @@ final class SessionDialog {
             end(TerminationReason.FINISHED);
             return;
         }
+        if (state == State.CANCELLING && reason == RejectReason.NOT_ATTACHED) {
+            onLeftoversCancelled();
+            return;
+        }
         if (reason == RejectReason.UNSUPPORTED_RULES && state != State.TERMINATING) {
             onUnsupported(reject.clientSeq());
             return;
         }
         listener.onMessageReject(reject);
-        if (state == State.ESTABLISHED) {
+        if (state == State.ESTABLISHED || state == State.CANCELLING) {
             if (reason == RejectReason.SUPERSEDED) {
                 end(TerminationReason.SUPERSEDED);
             } else if (reason == RejectReason.NOT_ATTACHED || reason == RejectReason.BAD_TOKEN) {
@@ -527,39 +573,26 @@ final class SessionDialog {
     }
 
     /** A report of this session; handed on if it is the next. */
-    void onReport(DirectBuffer buffer, int offset, int templateId) {
-        reportHeader.wrap(buffer, offset + HEADER_LENGTH);
-        long reportSeq = reportHeader.reportSeq();
-        if (!hasBeenEstablished || isOver() || state == State.TERMINATING || reportSeq < reports.nextSeq()) {
-            return;
-        }
-        if (reportSeq > reports.nextSeq()) {
-            if (state == State.ESTABLISHED) {
+    void onReport(DirectBuffer report, int templateId) {
+        if (takesReports()) {
+            long expected = reports.nextSeq();
+            long reportSeq = delivery.onReport(report, templateId);
+            if (reportSeq > expected && state == State.ESTABLISHED) {
                 onReportsGivenBelow(reportSeq);
             }
-            return;
-        }
-        if (recovery == null) {
-            reports.onNext();
-            deliver(buffer, offset, templateId);
-        } else if (!recovery.isFull()) {
-            reports.onNext();
-            recovery.hold(buffer);
         }
     }
 
-    /** Hands on the report whose header is at hand. */
-    private void deliver(DirectBuffer buffer, int offset, int templateId) {
-        long clientSeq = reportHeader.clientSeq();
-        knownLogPosition = reportHeader.logPosition();
+    /** A report is being delivered. Its clientSeq may be absent. */
+    void onAnswered(long clientSeq) {
         if (clientSeq != ReportHeaderDecoder.clientSeqNullValue()) {
-            knownClientSeq = clientSeq;
             acknowledgeBelow(clientSeq + 1);
         }
         progress();
-        observer.onReport(buffer, templateId, clientSeq);
-        listener.onReport(reportHeader);
-        reports.deliver(buffer, offset, templateId);
+    }
+
+    void onRestartRejected() {
+        refuse(RejectReason.BAD_SEQUENCE);
     }
 
     private void acknowledgeBelow(long seq) {
@@ -570,7 +603,7 @@ final class SessionDialog {
     }
 
     private void onReportsGivenBelow(long seq) {
-        if ((recovery == null || !recovery.isFull()) && reports.onGivenBelow(seq)) {
+        if (!delivery.isFull() && reports.onGivenBelow(seq)) {
             progress();
             workOrWake();
         }
@@ -587,14 +620,14 @@ final class SessionDialog {
 
     private void refuse(RejectReason reason) {
         state = State.REFUSED;
-        CloseHelper.close(recovery);
+        delivery.close();
         endReason = reason;
         listener.onRefused(reason);
     }
 
     private void end(TerminationReason reason) {
         state = State.TERMINATED;
-        CloseHelper.close(recovery);
+        delivery.close();
         endReason = reason;
         listener.onTerminated(reason);
     }
@@ -603,45 +636,5 @@ final class SessionDialog {
         boolean isIdle =
                 state == State.ESTABLISHED && unacknowledged.isEmpty() && !reports.isMissing() && !isAskingForEnd;
         deadlineNs = connection.nowNs() + (isIdle ? idleIntervalNs : retryAfterNs);
-    }
-
-    private final class Recovering implements ReportRecovery.Session {
-        private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-
-        @Override
-        public void describe(ReportsRequestEncoder request) {
-            request.sessionId(sessionId).knownLogPosition(knownLogPosition).knownClientSeq(knownClientSeq);
-        }
-
-        @Override
-        public void onUncounted(long toReportSeq) {
-            if (state == State.ESTABLISHED && countedSeq < toReportSeq) {
-                attach();
-            }
-        }
-
-        @Override
-        public long expectedSeq() {
-            return reports.nextSeq();
-        }
-
-        @Override
-        public void deliver(DirectBuffer report) {
-            reportHeader.wrap(report, HEADER_LENGTH);
-            SessionDialog.this.deliver(report, 0, header.wrap(report, 0).templateId());
-        }
-
-        @Override
-        public void onLost(long fromReportSeq, long nextReportSeq) {
-            reports.onLost(fromReportSeq, nextReportSeq);
-        }
-
-        @Override
-        public void onRecovered() {
-            recovery = null;
-            // The answer to a Sequence shows what was not held.
-            isDue = true;
-            connection.wake(SessionDialog.this);
-        }
     }
 }

@@ -386,4 +386,13 @@ public interface SessionListener {
      * @param nextReportSeq the first that follows
      */
     default void onReportsLost(long fromReportSeq, long nextReportSeq) {}
+
+    /**
+     * Precedes {@link #onReportsLost} if the lost reports may include fills, because no history has answered for them. Without this
+     * call, the lost reports are all of the kinds that histories lack.
+     *
+     * @param fromReportSeq the first lost report
+     * @param nextReportSeq the report after the last lost one
+     */
+    default void onHistoryMissing(long fromReportSeq, long nextReportSeq) {}
 }

@@ -605,7 +605,7 @@ class SessionDialogTest implements Outbound, SessionListener {
                 .logPosition(64)
                 .transactTime(1)
                 .sessionId(SESSION_ID);
-        dialog.onReport(in, 0, AdminReportDecoder.TEMPLATE_ID);
+        dialog.onReport(in, AdminReportDecoder.TEMPLATE_ID);
     }
 
     private void pass(long seconds) {

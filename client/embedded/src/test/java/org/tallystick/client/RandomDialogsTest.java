@@ -141,6 +141,11 @@ class RandomDialogsTest {
         }
 
         @Override
+        public void onHistoryMissing(String name, long fromReportSeq, long nextReportSeq) {
+            assertTrue(losesReports);
+        }
+
+        @Override
         public void onRequestFailed(long requestId, TradingException cause) {
             assertTrue(losesReports, cause::getMessage);
         }

@@ -25,6 +25,7 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.FrameSink;
+import org.tallystick.engine.session.Generations;
 
 /** The real engine as a shard whose connections move one message at a time. It can stop, restart, and go back to a backup. */
 final class SteppedShard implements ExchangeEndpoint, EgressSink, IdleStrategy {
@@ -107,12 +108,20 @@ final class SteppedShard implements ExchangeEndpoint, EgressSink, IdleStrategy {
 
     /** Its events then contradict those that were read before, so nobody reads them. */
     void restore(Backup backup, boolean isShard) {
+        restore(backup, isShard, Generations.PLAIN_RESTORE);
+    }
+
+    void takeOver(Backup backup, long takeoverId) {
+        restore(backup, false, takeoverId);
+    }
+
+    private void restore(Backup backup, boolean isShard, long takeoverId) {
         stop();
         reader = (buffer, offset, length) -> {};
         recording.clear();
         recording.addAll(backup.frames);
         start(backup.snapshot);
-        engine.onRestore(clock.get(), nextPosition(), isShard);
+        engine.onRestore(clock.get(), nextPosition(), isShard, takeoverId);
         engine.onNewTerm(clock.addAndGet(TimeUnit.SECONDS.toNanos(1)), nextPosition());
     }
 

@@ -39,7 +39,18 @@ final class Dialogs {
     /** Sent and unanswered when this round began: their first reports may be lost. */
     private List<OrderDialog> unanswered = List.of();
 
-    Dialogs(Catalogue catalogue, Callbacks callbacks, int maxEnded) {
+    /** What the program believes of the orders that it has not heard of yet; null if it has no opinion. */
+    private Map<Name, Belief> beliefs;
+
+    private boolean isBeforeReport;
+
+    private record Name(int accountId, long clOrdId) {}
+
+    Dialogs(Catalogue catalogue, Callbacks callbacks, int maxEnded, List<Belief> stored) {
+        if (stored != null) {
+            beliefs = new LinkedHashMap<>();
+            stored.forEach(belief -> beliefs.put(new Name(belief.accountId(), belief.clOrdId()), belief));
+        }
         this.catalogue = catalogue;
         this.callbacks = callbacks;
         this.maxEnded = maxEnded;
@@ -125,28 +136,88 @@ final class Dialogs {
         lossRound = round;
     }
 
-    /** The exchange has listed all live orders, so those without a report in this round are gone. */
-    void endRound() {
+    /**
+     * The exchange has listed all live orders, so those without a report in this round are gone. After a restart, a quote among them
+     * was replaced by one that the earlier run sent.
+     */
+    void endRound(boolean isRestart) {
         unanswered = List.of();
-        live(order -> order.isSent && order.round != round).forEach(this::gone);
+        for (OrderDialog order : live(each -> each.isSent && each.round != round)) {
+            if (isRestart && order.isQuote) {
+                replaceQuote(order);
+            } else {
+                gone(order);
+            }
+        }
     }
 
-    /** Announces the orders that were found, and how they differ from the beliefs. Null is a program without any opinion. */
-    void reveal(List<Belief> beliefs) {
-        record Key(int accountId, long clOrdId) {}
-        Map<Key, Belief> unmatched = new LinkedHashMap<>();
+    /** Announces the orders that were found, and how they differ from the beliefs. From then on, any order that is found is news. */
+    void reveal() {
+        live(each -> each.isHidden).forEach(this::reveal);
         if (beliefs != null) {
-            beliefs.forEach(belief -> unmatched.put(new Key(belief.accountId(), belief.clOrdId()), belief));
+            beliefs.values().forEach(belief -> differ(null, belief, null));
         }
-        for (OrderDialog order : live(each -> each.isHidden)) {
-            order.isHidden = false;
-            Belief believed = unmatched.remove(new Key(order.accountId, order.clOrdId));
-            if (beliefs != null && !Belief.of(order).equals(believed)) {
-                differ(order, believed, Belief.of(order));
-            }
-            callbacks.tell(Callbacks.PLACED, order);
+        beliefs = new LinkedHashMap<>();
+    }
+
+    private void reveal(OrderDialog order) {
+        order.isHidden = false;
+        Belief believed = takeBelief(order.accountId, order.clOrdId);
+        if (beliefs != null && !Belief.of(order).equals(believed)) {
+            differ(order, believed, Belief.of(order));
         }
-        unmatched.values().forEach(belief -> differ(null, belief, null));
+        callbacks.tell(Callbacks.PLACED, order);
+    }
+
+    private Belief takeBelief(int accountId, long clOrdId) {
+        return beliefs == null ? null : beliefs.remove(new Name(accountId, clOrdId));
+    }
+
+    /** Whether the listener is hearing what preceded the report at hand, and has yet to hear the report itself. */
+    boolean isBeforeReport() {
+        return isBeforeReport;
+    }
+
+    /** Applies a report during a restart. The listener hears of its order at once, unless the report is only an entry of a list. */
+    void replay(ExecutionReportDecoder report) {
+        OrderDialog order = report.execType() == ExecType.REJECTED ? null : placedAs(report.orderId());
+        if (report.execType() == ExecType.ORDER_STATUS) {
+            apply(order == null ? recover(report) : order, report);
+            return;
+        }
+        isBeforeReport = true;
+        if (order == null) {
+            order = introduce(report);
+        } else if (order.isHidden) {
+            reveal(order);
+        }
+        isBeforeReport = false;
+        apply(order, report);
+    }
+
+    /** Opens the dialog of an earlier run's order, as the order was before this report. */
+    private OrderDialog introduce(ExecutionReportDecoder report) {
+        OrderDialog order = recover(report);
+        order.isHidden = false;
+        order.round = round;
+        if (report.execType() == ExecType.REJECTED) {
+            return order;
+        }
+        order.take(report);
+        order.filled = filledBefore(report);
+        Belief believed = takeBelief(
+                order.accountId, report.origClOrdId() == Dialog.ABSENT ? order.clOrdId : report.origClOrdId());
+        if (believed != null && believed.filled() < order.filled) {
+            differ(order, believed, Belief.of(order));
+        }
+        OrderDialog replaced = order.isQuote ? quoted(order.accountId, order.instrumentId, order.side) : null;
+        if (replaced != null) {
+            replaceQuote(replaced);
+        }
+        if (report.execType() != ExecType.NEW) {
+            place(order, report.orderId());
+        }
+        return order;
     }
 
     /** The dialog for a report with an unknown order id: one whose acknowledgement is lost, or a new, hidden one. */
@@ -181,7 +252,9 @@ final class Dialogs {
                 || type != ExecType.NEW
                         && type != ExecType.REJECTED
                         && (order.round != round || order.filled != filledBefore(report))) {
+            isBeforeReport = true;
             catchUp(order, report);
+            isBeforeReport = false;
         }
         order.round = round;
         order.take(report);

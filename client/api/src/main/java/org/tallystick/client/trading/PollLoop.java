@@ -73,8 +73,12 @@ final class PollLoop {
     void await(BooleanSupplier condition) {
         long startNs = System.nanoTime();
         while (!condition.getAsBoolean()) {
+            checkRestarts();
             if (trader.venues.length > 0 && isStopped()) {
                 throw trader.venues[0].failure();
+            }
+            if (isReadingHistory()) {
+                startNs = System.nanoTime();
             }
             boolean isInterrupted = Thread.currentThread().isInterrupted();
             boolean isLate = System.nanoTime() - startNs > timeout.toNanos();
@@ -89,6 +93,24 @@ final class PollLoop {
             }
             idle(poll());
         }
+    }
+
+    /** Throws if an exchange has rejected a restart point. */
+    private void checkRestarts() {
+        for (VenueSession venue : trader.venues) {
+            if (venue.restartRejection() != null) {
+                throw venue.restartRejection();
+            }
+        }
+    }
+
+    private boolean isReadingHistory() {
+        for (VenueSession venue : trader.venues) {
+            if (venue.isReadingHistory()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     void close() {

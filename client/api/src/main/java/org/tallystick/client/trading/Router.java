@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.tallystick.client.RestartPoint;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.Shard;
 import org.tallystick.client.order.MassCancelBuilder;
@@ -73,6 +74,9 @@ public final class Router extends Trader {
                     all.isEmpty()
                             ? "there is no shard"
                             : "beliefs are those of one shard: give each its own with addShard");
+        }
+        if (all.size() > 1 && config.restartPoint != null) {
+            throw new IllegalArgumentException("a restart point belongs to one shard: give each its own with addShard");
         }
         all.forEach(shard -> addShard(shard, config));
         return this;
@@ -186,6 +190,11 @@ public final class Router extends Trader {
     /** Whether this venue is connected and agrees with this client. */
     public boolean isReady(String venue) {
         return named(venue).isReady();
+    }
+
+    /** The {@linkplain #restartPoint() restart point} of one of the {@link #venues}, such as "shard-3". */
+    public RestartPoint restartPoint(String venue) {
+        return named(venue).restartPoint();
     }
 
     /** Begins a {@linkplain #cancelWhere() mass cancel by conditions} at this venue. */

@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.RestartException;
+import org.tallystick.client.RestartPoint;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.market.MarketListener;
 import org.tallystick.client.market.ReplicaBook;
@@ -73,7 +75,10 @@ public sealed class Trader implements AutoCloseable permits Router {
         return connect(exchange, config, new TraderListener() {});
     }
 
-    /** Connects, and waits until instruments and live orders are known. A refusal or a timeout is a {@link TradingException}. */
+    /**
+     * Connects, and waits until instruments and live orders are known. A refusal or a timeout is a {@link TradingException}, and a
+     * restart point that does not fit is a {@link RestartException}.
+     */
     public static Trader connect(ExchangeEndpoint exchange, TraderConfig config, TraderListener listener) {
         Trader trader = open(exchange, config, listener);
         try {
@@ -146,6 +151,21 @@ public sealed class Trader implements AutoCloseable permits Router {
             throw new IllegalStateException(NAME_SHARD);
         }
         return (shards == null ? venueOf(account) : venues[0]).funds(accountId(account));
+    }
+
+    /**
+     * How far the listener has heard the session's reports. Store the point atomically with the state that the callbacks have
+     * changed, and pass it to {@link TraderConfig#restartFrom} at the next start. In a callback, the point includes the fill or other
+     * event of that callback. It is still available after {@link #close}. Each call allocates.
+     *
+     * @return the point; null if a trader without a restart point has not been ready yet
+     * @throws IllegalStateException at a router with several venues, which has {@link Router#restartPoint(String)}
+     */
+    public final RestartPoint restartPoint() {
+        if (venues.length != 1) {
+            throw new IllegalStateException("each venue or shard has its own point: call restartPoint(venue)");
+        }
+        return venues[0].restartPoint();
     }
 
     /** Reads instruments, accounts, alerts and live orders again. A router leaves out the venues that are down. */
@@ -435,8 +455,8 @@ public sealed class Trader implements AutoCloseable permits Router {
     }
 
     /**
-     * Waits up to 2 s for the answers to pending requests, and as long for the end of the session. Live orders stay at the
-     * exchange; their dialogs end as {@link Ending#SESSION_ENDED}. From a listener, it takes effect at the end of the poll.
+     * Waits up to 2 s for the answers to pending requests, and as long for the end of the session. Without {@link
+     * TraderConfig#cancelOnExit}, live orders stay at the exchange. Their dialogs end as {@link Ending#SESSION_ENDED}. From a listener, it takes effect at the end of the poll.
      */
     @Override
     public final void close() {

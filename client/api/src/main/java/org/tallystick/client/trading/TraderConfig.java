@@ -5,6 +5,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.RestartException;
+import org.tallystick.client.RestartPoint;
 import org.tallystick.client.SessionConfig;
 
 /** How a {@link Trader} uses an exchange. Each call returns a changed copy. */
@@ -16,6 +19,8 @@ public final class TraderConfig {
     String account;
     boolean isWholeParticipant;
     List<Belief> beliefs;
+    RestartPoint restartPoint;
+    boolean cancelsOnExit;
     int maxHeld = 16_384;
     int maxEnded = 4_096;
     Duration timeout = Duration.ofSeconds(30);
@@ -29,7 +34,7 @@ public final class TraderConfig {
         return of(SessionConfig.of(participant, session).maxUnacknowledged(WINDOW));
     }
 
-    /** A session with settings of your own, such as cancel-on-disconnect. */
+    /** A session with settings of your own. Its window replaces the default of 256 messages. */
     public static TraderConfig of(SessionConfig session) {
         return new TraderConfig(session);
     }
@@ -57,6 +62,29 @@ public final class TraderConfig {
         return with(copy -> copy.beliefs = List.copyOf(liveOrders));
     }
 
+    /**
+     * Continues where an earlier run of the program has stopped. Before the trader is ready, its listener gets the callbacks of
+     * every report after the point, once and in order. Connecting throws a {@link RestartException} if the point does not fit.
+     *
+     * @param point from {@link Trader#restartPoint} of the earlier run; null for a first start
+     */
+    public TraderConfig restartFrom(RestartPoint point) {
+        return with(copy -> copy.restartPoint = point);
+    }
+
+    /**
+     * Makes the session's orders end with the program: at a close, an exception, a kill or a hang. A lost connection ends them too.
+     * {@link ExchangeSession#cancelOnExit} has the times and the exceptions.
+     */
+    public TraderConfig cancelOnExit() {
+        return with(copy -> copy.cancelsOnExit = true);
+    }
+
+    /** Whether the listener gets reports from before the start. */
+    boolean isRestart() {
+        return restartPoint != null || session.fromReportSeq() > 0;
+    }
+
     /** Requests that may wait for their turn; by default 16,384. Cancels are held beyond that. */
     public TraderConfig maxHeld(int requests) {
         requirePositive("maxHeld", requests);
@@ -80,6 +108,8 @@ public final class TraderConfig {
         copy.account = account;
         copy.isWholeParticipant = isWholeParticipant;
         copy.beliefs = beliefs;
+        copy.restartPoint = restartPoint;
+        copy.cancelsOnExit = cancelsOnExit;
         copy.maxHeld = maxHeld;
         copy.maxEnded = maxEnded;
         copy.timeout = timeout;

@@ -9,6 +9,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.RestartException;
+import org.tallystick.client.RestartPoint;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeEndpoint;
@@ -36,6 +38,7 @@ import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.types.AlertStatus;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
@@ -81,6 +84,16 @@ final class VenueSession implements SessionListener, ConnectionListener {
     private boolean hasBeenReady;
     private boolean isLeaving;
     private boolean hasLostReports;
+
+    /** From a restart until the trader is first ready, the listener hears every order that a report names. */
+    private boolean isRestarting;
+
+    /** The reports below this number were missed or deferred in a restart. The lists among them are stale. */
+    private long missedBelow;
+
+    /** Reports that arrive after a failure reach no listener, so they must not move the point. */
+    private RestartPoint pointAtFailure;
+
     private TradingException failure;
     private CompletableFuture<Void> wantedRefresh;
     private CompletableFuture<Void> runningRefresh;
@@ -90,7 +103,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
         this.config = config;
         callbacks = trader.callbacks;
         catalogue = new Catalogue(name, trader.shards != null, (old, now) -> trader.onChange(this, old, now));
-        dialogs = new Dialogs(catalogue, callbacks, config.maxEnded);
+        dialogs = new Dialogs(catalogue, callbacks, config.maxEnded, config.beliefs);
         alerts = new WaitingAlerts(catalogue, callbacks, trader.alertFutures);
 
         lists = List.of(
@@ -99,10 +112,15 @@ final class VenueSession implements SessionListener, ConnectionListener {
                 ListKind.ACCOUNTS,
                 ListKind.ALERTS,
                 config.isWholeParticipant ? ListKind.PARTICIPANT_ORDERS : ListKind.SESSION_ORDERS);
+        RestartException mismatch =
+                config.restartPoint == null ? null : config.restartPoint.mismatchWith(config.session);
+        if (mismatch != null) {
+            throw mismatch;
+        }
         idle = endpoint.idleStrategy();
         connection = endpoint.open(config.session.participant(), this);
         try {
-            session = connection.openSession(config.session, this);
+            session = openSession();
         } catch (RuntimeException e) {
             connection.close();
             throw e;
@@ -114,6 +132,21 @@ final class VenueSession implements SessionListener, ConnectionListener {
         quotes = new Quotes(dialogs, queue, search);
         writer = new RequestWriter(this, session, callbacks);
         money = new VenueMoney(this, session, endpoint);
+    }
+
+    private ExchangeSession openSession() {
+        ExchangeSession opened = connection.openSession(config.session, this);
+        if (config.cancelsOnExit) {
+            opened.cancelOnExit();
+        }
+        if (config.restartPoint != null) {
+            opened.restartFrom(config.restartPoint);
+        }
+        isRestarting = config.isRestart();
+        if (isRestarting) {
+            opened.deferReports(this::compare);
+        }
+        return opened;
     }
 
     int poll() {
@@ -150,6 +183,24 @@ final class VenueSession implements SessionListener, ConnectionListener {
 
     boolean hasBeenReady() {
         return hasBeenReady;
+    }
+
+    /** Without a restart, the listener hears no report from before the trader is first ready, so there is no point until then. */
+    RestartPoint restartPoint() {
+        if (failure != null || !hasBeenReady && !isRestarting) {
+            return pointAtFailure;
+        }
+        return dialogs.isBeforeReport() ? session.restartPointAtReport() : session.restartPoint();
+    }
+
+    /** Null unless the exchange has contradicted the restart point. */
+    RestartException restartRejection() {
+        return session.restartRejection();
+    }
+
+    /** Whether missed reports are coming from a history, which may take longer than the trader's timeout. */
+    boolean isReadingHistory() {
+        return isRestarting && session.isRecovering() && missedBelow > 0 && session.nextReportSeq() < missedBelow;
     }
 
     /** The live side of the default account's quote, or null. */
@@ -238,6 +289,12 @@ final class VenueSession implements SessionListener, ConnectionListener {
     }
 
     private void read(ListKind kind) {
+        if (isRestarting && kind == ListKind.ALERTS) {
+            missedBelow = session.releaseReports();
+        } else if (isRestarting && lists.indexOf(kind) == lists.size() - 1) {
+            // All missed reports have come. None shows the end of a quote that a later quote has replaced.
+            dialogs.beginRound();
+        }
         list = kind;
         listing.begin(kind);
         catalogue.beginList(kind);
@@ -312,13 +369,13 @@ final class VenueSession implements SessionListener, ConnectionListener {
             return;
         }
         writer.defaultAccount(accountId);
-        List<Belief> beliefs = hasBeenReady ? List.of() : config.beliefs;
         hasBeenReady = true;
-        dialogs.endRound();
+        dialogs.endRound(isRestarting);
+        isRestarting = false;
         queue.abandonSent("its report is lost", hasLostReports);
         hasLostReports = false;
         alerts.endRound();
-        dialogs.reveal(beliefs);
+        dialogs.reveal();
         list = null;
         if (!isReady) {
             isReady = true;
@@ -342,7 +399,22 @@ final class VenueSession implements SessionListener, ConnectionListener {
     }
 
     @Override
+    public void onHistoryMissing(long fromReportSeq, long nextReportSeq) {
+        if (isRestarting) {
+            dialogs.beginRound();
+            dialogs.onLoss();
+        }
+        callbacks.tell(listener -> listener.onHistoryMissing(catalogue.venue, fromReportSeq, nextReportSeq));
+    }
+
+    @Override
     public void onReportsLost(long fromReportSeq, long nextReportSeq) {
+        if (isRestarting) {
+            if (nextReportSeq > missedBelow) {
+                compare();
+            }
+            return;
+        }
         isReady = false;
         hasLostReports = true;
         compare();
@@ -351,17 +423,21 @@ final class VenueSession implements SessionListener, ConnectionListener {
 
     @Override
     public void onExecutionReport(ExecutionReportDecoder report) {
-        search.onReport(report);
-        queue.onReport(report, list != null);
+        if (!isRestarting) {
+            search.onReport(report);
+            queue.onReport(report, list != null);
+        } else if (report.execType() != ExecType.ORDER_STATUS || report.header().reportSeq() >= missedBelow) {
+            dialogs.replay(report);
+        }
     }
 
     @Override
     public void onAlertReport(AlertReportDecoder report) {
         boolean isWanted = report.status() != AlertStatus.LISTED
-                || config.isWholeParticipant
-                || report.alert().sessionId() == session.sessionId();
+                || report.header().reportSeq() >= missedBelow
+                        && (config.isWholeParticipant || report.alert().sessionId() == session.sessionId());
         // What happens before the instruments are known counts as having happened before connecting.
-        if (isWanted && failure == null && (hasBeenReady || list != ListKind.INSTRUMENTS)) {
+        if (isWanted && failure == null && (hasBeenReady || isRestarting || list != ListKind.INSTRUMENTS)) {
             queue.onAlertReport(report);
         }
     }
@@ -447,7 +523,8 @@ final class VenueSession implements SessionListener, ConnectionListener {
 
     @Override
     public void onRefused(RejectReason reason) {
-        stop(TradingException.rejected(reason), reason);
+        RestartException rejection = restartRejection();
+        stop(rejection == null ? TradingException.rejected(reason) : "has stopped: " + rejection.getMessage(), reason);
     }
 
     @Override
@@ -500,7 +577,12 @@ final class VenueSession implements SessionListener, ConnectionListener {
         if (failure != null) {
             return;
         }
+        pointAtFailure = restartPoint();
         failure = new TradingException(this + " " + what, reason);
+        if (restartRejection() != null) {
+            failure.initCause(restartRejection());
+        }
+        isRestarting = false;
         isReady = false;
         list = null;
         idle = new BackoffIdleStrategy(0, 0, 1_000, 100_000);

@@ -48,6 +48,8 @@ public final class GapReader implements AutoCloseable {
     /** No history has the reports below this number. */
     private long floor;
 
+    private long uncoveredBelow;
+
     // Of the present round over all feed processes.
     private int failures;
     private boolean isAnyBehind;
@@ -82,6 +84,11 @@ public final class GapReader implements AutoCloseable {
     /** The number after the gap. */
     public long end() {
         return to;
+    }
+
+    /** No history has answered for the lost reports below this number. A history has skipped any later ones. */
+    public long uncoveredBelow() {
+        return uncoveredBelow;
     }
 
     /**
@@ -177,6 +184,7 @@ public final class GapReader implements AutoCloseable {
         failures++;
         if (routes.onFailure(cause) != null) {
             floor = to;
+            uncoveredBelow = to;
         } else if (failures >= routes.count()) {
             if (!isAnyBehind && (isAnyGone || !hasBeenAnswered)) {
                 skipToShortHistory();
@@ -191,6 +199,7 @@ public final class GapReader implements AutoCloseable {
     /** Gives up the reports before the longest history that it knows of, or else all. */
     private void skipToShortHistory() {
         floor = leastGone;
+        uncoveredBelow = floor;
         leastGone = to;
         isAnyGone = false;
         waitedNs = 0;

@@ -24,11 +24,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.RestartPoint;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.trading.Dialog;
+import org.tallystick.client.trading.Trader;
+import org.tallystick.client.trading.TraderConfig;
+import org.tallystick.client.trading.TraderListener;
 import org.tallystick.client.transport.FeedQuestion;
 import org.tallystick.client.transport.FeedRoutes;
 import org.tallystick.client.transport.ReaderLink;
@@ -176,6 +181,41 @@ class RecoveryFaultsTest {
         seller.await(() -> seller.next == 106);
         assertEquals(List.of("5 to 6"), seller.lost);
         assertEquals(102, seller.fills);
+    }
+
+    /** No history has the last report before the point, or the answers to the quotes. Neither hides a fill. */
+    @Test
+    void shouldGiveARestartedTraderItsFillsFromTheHistory() {
+        ExchangeEndpoint exchange = venue.admin.withKey(sellerKey);
+        TraderConfig config = TraderConfig.of(sellerKey.participant(), "desk");
+        RestartPoint point;
+        try (Trader seller = Trader.connect(exchange, config)) {
+            point = seller.restartPoint();
+            for (int i = 1; i <= 3; i++) {
+                seller.answered(seller.quote(sellerKey.participant())
+                                .ask(i * 1_000, 100)
+                                .send())
+                        .join();
+                buy(10);
+            }
+        }
+        buy(4 * IN_RING);
+        List<String> heard = new ArrayList<>();
+        TraderListener listener = new TraderListener() {
+            @Override
+            public void onFill(Dialog order, long price, long quantity) {
+                heard.add(quantity + " at " + price);
+            }
+
+            @Override
+            public void onHistoryMissing(String name, long fromReportSeq, long nextReportSeq) {
+                heard.add("missing");
+            }
+        };
+
+        Trader.connect(exchange, config.restartFrom(point), listener).close();
+
+        assertEquals(Collections.nCopies(30 + 4 * IN_RING, "1 at 100"), heard);
     }
 
     @Test
