@@ -40,8 +40,9 @@ tests stalls 9 '50,000 plays of the search for stalls' \
 tests elections 12 '100,000 simulated runs of elections, and 25,000 with handovers' \
     cluster-node/simulator "'ElectionsTest#shouldKeep*'" elections.seeds=100000
 tests clients 5 'lossy networks, restored shards, ten million orders (10 GB of temporary files)' \
-    client/examples LossyExchangeTest,RandomDialogsTest,RandomRestoresTest,ManyOrdersTest,ExamplesTest \
-    lossy.seeds=1000 restores.seeds=300 trader.orders=10000000 maker.kills=10
+    client/examples LossyExchangeTest,RandomDialogsTest,RandomRestoresTest,RandomRestartsTest,ManyOrdersTest,ExamplesTest \
+    lossy.seeds=1000 restores.seeds=300 restarts.seeds=2000 trader.orders=10000000 maker.kills=10
+tests makers 8 'the example market makers in Java and C++, each killed 50 times' cli MakerKillsTest maker.crashes=50
 tests reports 4 'every report of 100,000 fills, through absences and a leader kill' \
     cli,cluster-node/system-tests BurstsTest,BurstsOverTlsTest,AbsentClientTest,LargeCommandTest \
     burst=100000 recovery.full=true
