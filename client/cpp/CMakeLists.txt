@@ -27,8 +27,8 @@ find_package(OpenSSL 1.1.1 REQUIRED)
 add_library(tallystick
   src/book.cpp src/bundle.cpp src/commands.cpp src/copied_reports.cpp src/decimal.cpp src/dialog.cpp
   src/directory.cpp src/drop_copy.cpp src/feed.cpp src/feed_history.cpp src/gateway_link.cpp src/gateway_list.cpp
-  src/key.cpp src/market.cpp src/order.cpp src/outbox.cpp src/recovery.cpp src/reports.cpp src/session.cpp
-  src/socket.cpp)
+  src/key.cpp src/market.cpp src/order.cpp src/outbox.cpp src/recovery.cpp src/reports.cpp src/restart.cpp
+  src/restart_point.cpp src/session.cpp src/socket.cpp)
 add_library(Tallystick::client ALIAS tallystick)
 # One translation unit parses the codecs once, and lets the compiler inline across files.
 set_target_properties(tallystick PROPERTIES

@@ -15,13 +15,13 @@
 
 #include <utility>
 
-#include "takeover.h"
-
 namespace tallystick::detail {
 
 namespace {
 
 constexpr Seq MAX_SEQUENCE = Seq{1} << 62;
+// What EstablishmentAck states from version 5 of the rules on.
+constexpr std::uint16_t COUNTING_ACK_VERSION = 4;
 
 Seq checkedSeq(Seq seq) {
     if (seq < 0 || seq > MAX_SEQUENCE) {
@@ -54,9 +54,16 @@ Dialog::Dialog(const SessionConfig& config, Wire& wire, SessionListener& listene
       listener_(listener),
       outbox_(config, wire, listener),
       recovery_(history),
-      point_(config.resume) {}
+      point_(config.restartFrom ? ResumePoint{config.restartFrom->nextReportSeq} : config.resume),
+      restart_(config.restartFrom),
+      isPreludeDue_(config.cancelOnExit),
+      isCatchingUp_(config.restartFrom.has_value()) {
+    if (config.cancelOnExit) {
+        config_.cancelOnDisconnect = CancelOnDisconnect::BOTH;
+    }
+}
 
-void Dialog::onConnected(std::int64_t connectionToken, const std::string& participant) {
+void Dialog::onConnected(std::int64_t connectionToken, const std::string& participant, const Site& site) {
     if (state_ != State::DETACHED) {
         return;
     }
@@ -66,6 +73,7 @@ void Dialog::onConnected(std::int64_t connectionToken, const std::string& partic
     }
     connectionToken_ = connectionToken;
     config_.participant = participant;
+    site_ = site;
     isNewConnection_ = true;
     attach();
 }
@@ -101,6 +109,13 @@ void Dialog::end(const Ending& ending) {
     }
 }
 
+bool Dialog::survives(const std::optional<Ending>& rejection) {
+    if (rejection) {
+        end(*rejection);
+    }
+    return !rejection;
+}
+
 Sent Dialog::submit(const Message& command, std::int64_t transactTimeNs) {
     if (isClosing_ || state_ == State::ENDED) {
         return {Sent::Status::CLOSED};
@@ -115,19 +130,23 @@ Sent Dialog::submit(const Message& command, std::int64_t transactTimeNs) {
 }
 
 void Dialog::flush() {
-    if (isEstablished()) {
+    if (isAttached()) {
         outbox_.send();
     }
 }
 
 void Dialog::work() {
-    if (isEstablished() && !outbox_.sendAndSkip()) {
+    if (isCatchingUp_ && isAttached() && wantedReport() >= establishedSeq_) {
+        isCatchingUp_ = false;
+        announce();
+    }
+    if (isAttached() && !outbox_.sendAndSkip()) {
         attach();
     }
     if (isClosing_ && outbox_.size() == 0) {
         if (state_ == State::DETACHED) {
             onTerminate(hasBeenEstablished_ ? TerminationReason::CONNECTION_CLOSED : TerminationReason::FINISHED);
-        } else if (isEstablished() && !isConfirmingEnd_) {
+        } else if (isAttached() && !isConfirmingEnd_) {
             // The response to Sequence shows whether reports of the last command are still to come.
             isConfirmingEnd_ = isDue_ = true;
         }
@@ -148,7 +167,8 @@ void Dialog::ask() {
         wire_.put(out.message());
     } else if (state_ == State::ESTABLISHING) {
         Encoded<entry::Establish> out;
-        out.attachId(attachId_).token(token()).sessionId(point_.sessionId).nextReportSeq(expectedReport());
+        out.attachId(attachId_).token(token()).sessionId(point_.sessionId);
+        out.nextReportSeq(isPrelude() ? countedSeq_ : expectedReport());
         out.cancelOnDisconnect(config_.cancelOnDisconnect).cancelWindowNs(config_.cancelWindow.count());
         wire_.put(out.message());
     } else if (state_ == State::ESTABLISHED) {
@@ -158,7 +178,7 @@ void Dialog::ask() {
         Encoded<entry::Sequence> out;
         out.token(token()).sessionId(point_.sessionId).nextSeq(outbox_.endSeq());
         wire_.put(out.message());
-    } else if (state_ == State::TERMINATING) {
+    } else if (state_ == State::TERMINATING || state_ == State::ENDING_PRELUDE) {
         Encoded<entry::Terminate> out;
         out.token(token()).sessionId(point_.sessionId).reason(TerminationReason::FINISHED);
         wire_.put(out.message());
@@ -210,10 +230,15 @@ void Dialog::onNegotiationResponse(const Message& message) {
     if (hasHistory && (response.sessionId() != point_.sessionId || response.nextReportSeq() < point_.nextReportSeq)) {
         return onAttachRejected(RejectReason::BAD_SEQUENCE);
     }
+    const Seq next = checkedSeq(response.nextReportSeq());
+    if (!hasBeenEstablished_ && !survives(restart_.check({config_.participant, config_.name, site_.clusterId,
+                                                          site_.takeoverId, generation, response.sessionId(), next}))) {
+        return;
+    }
     if (continuesWith(response.nextClientSeq())) {
-        const Seq wanted = point_.nextReportSeq == 0 ? checkedSeq(response.nextReportSeq()) : point_.nextReportSeq;
-        countedSeq_ = response.nextReportSeq();
-        point_ = {wanted, response.sessionId(), generation};
+        countedSeq_ = next;
+        point_ = {point_.nextReportSeq == 0 && !isPrelude() ? next : point_.nextReportSeq, response.sessionId(),
+                  generation};
         enter(State::ESTABLISHING);
     }
 }
@@ -251,13 +276,25 @@ void Dialog::onEstablishmentAck(const Message& message) {
     if (state_ != State::ESTABLISHING || ack.attachId() != attachId_ || !continuesWith(ack.nextClientSeq())) {
         return;
     }
+    if (isPrelude()) {
+        return enter(State::ENDING_PRELUDE);
+    }
+    establishedSeq_ = checkedSeq(ack.nextReportSeq());
+    areReportsCounted_ = message.version() >= COUNTING_ACK_VERSION;
+    isPreludeDue_ = false;
     const bool takesBundles = ack.maxBundleCount() != entry::EstablishmentAck::maxBundleCountNullValue();
     outbox_.acknowledgeBelow(ack.nextClientSeq());
     outbox_.onAttached(token(), point_.sessionId, takesBundles ? ack.maxBundleCount() : 0);
-    hasBeenEstablished_ = true;
+    if (!std::exchange(hasBeenEstablished_, true)) {
+        restart_.begin(point_.nextReportSeq);
+    }
     enter(State::ESTABLISHED);
     onEvictedBelow(ack.oldestReportSeq());
-    if (std::exchange(isNewConnection_, false)) {
+    announce();
+}
+
+void Dialog::announce() {
+    if (isEstablished() && std::exchange(isNewConnection_, false)) {
         outbox_.send();
         listener_.onEstablished();
     }
@@ -281,7 +318,7 @@ void Dialog::onAttachRejected(RejectReason::Value reason) {
 }
 
 void Dialog::onRecovery(const Message& message) {
-    if (!isEstablished()) {
+    if (!isAttached()) {
         return;
     }
     if (message.is<entry::NotApplied>()) {
@@ -318,7 +355,10 @@ void Dialog::onSequence(Seq nextReportSeq) {
 }
 
 void Dialog::onTerminate(TerminationReason::Value reason) {
-    if (reason == TerminationReason::FINISHED) {
+    if (reason == TerminationReason::FINISHED && state_ == State::ENDING_PRELUDE) {
+        isPreludeDue_ = false;
+        attach();
+    } else if (reason == TerminationReason::FINISHED) {
         end({Ending::Cause::FINISHED, "the session was closed"});
     } else if (reason == TerminationReason::SUPERSEDED) {
         end({Ending::Cause::SUPERSEDED, "another client has taken the session", RejectReason::SUPERSEDED});
@@ -333,18 +373,23 @@ void Dialog::onMessageReject(entry::MessageReject reject) {
         // The message was of an earlier attachment.
         return;
     }
-    if (state_ == State::TERMINATING && reason == RejectReason::NOT_ATTACHED) {
+    const bool isTerminating = state_ == State::TERMINATING || state_ == State::ENDING_PRELUDE;
+    if (reason == RejectReason::NOT_ATTACHED && isTerminating) {
         return onTerminate(TerminationReason::FINISHED);
     }
-    if (reason == RejectReason::SUPERSEDED && (isEstablished() || state_ == State::TERMINATING)) {
+    if (reason == RejectReason::NOT_ATTACHED && config_.cancelOnExit && !hasBeenEstablished_) {
+        // The prelude's Terminate was repeated.
+        return;
+    }
+    if (reason == RejectReason::SUPERSEDED && (isAttached() || isTerminating)) {
         return onTerminate(TerminationReason::SUPERSEDED);
     }
-    if (reason == RejectReason::NOT_ATTACHED && isEstablished()) {
+    if (reason == RejectReason::NOT_ATTACHED && isAttached()) {
         return onTerminate(TerminationReason::NOT_ATTACHED);
     }
     const bool isUnreadable = reason == RejectReason::UNSUPPORTED_RULES ||
                               (reason >= RejectReason::TOO_SHORT && reason <= RejectReason::BAD_VALUE);
-    if (isUnreadable && isEstablished() && outbox_.markUnreadable(reject)) {
+    if (isUnreadable && isAttached() && outbox_.markUnreadable(reject)) {
         // On this attachment, a copy in flight could still be applied after an upgrade of the rules.
         attach();
     }
@@ -373,6 +418,10 @@ void Dialog::onReport(const Message& report) {
 
 void Dialog::deliver(const Message& report) {
     const entry::ReportHeader header(report.data(), HEADER_BYTES, report.size(), SCHEMA_VERSION);
+    const bool isCompared = restart_.isComparing();
+    if (isCompared && !survives(restart_.compare(header.logPosition(), header.transactTime()))) {
+        return;
+    }
     const std::size_t waiting = outbox_.size();
     knownLogPosition_ = header.logPosition();
     if (header.clientSeq() != ABSENT) {
@@ -380,10 +429,14 @@ void Dialog::deliver(const Message& report) {
         outbox_.acknowledgeBelow(knownClientSeq_ + 1);
     }
     // A stream of fills must not put off the question about a lost command or response.
-    if (outbox_.size() < waiting || (waiting == 0 && isEstablished() && !isClosing_)) {
+    if (outbox_.size() < waiting || (waiting == 0 && isAttached() && !isClosing_)) {
         progressAt_ = wire_.now();
     }
-    reports_.deliver(listener_, report, [this] { ++point_.nextReportSeq; });
+    if (!isCompared) {
+        reports_.deliver(listener_, report, [&] {
+            restart_.advance(++point_.nextReportSeq, header.logPosition(), header.transactTime());
+        });
+    }
 }
 
 bool Dialog::recover() {
@@ -391,12 +444,12 @@ bool Dialog::recover() {
     if (!recovery_.isActive()) {
         return false;
     }
-    const auto step = recovery_.next({point_.sessionId, point_.nextReportSeq, 0, knownLogPosition_, knownClientSeq_});
+    const auto step = recovery_.next({point_.sessionId, wantedReport(), 0, knownLogPosition_, knownClientSeq_});
     if (step.report) {
         deliver(*step.report);
     } else if (step.kind == Kind::LOSE) {
-        onLostBelow(step.seq);
-    } else if (step.kind == Kind::ATTACH && isEstablished() && countedSeq_ < step.seq) {
+        onLostBelow(step.seq, areReportsCounted_ ? step.coveredFrom : step.seq);
+    } else if (step.kind == Kind::ATTACH && isAttached() && countedSeq_ < step.seq) {
         attach();
     } else if (step.kind == Kind::END) {
         // The response to Sequence shows what was not held.
@@ -406,7 +459,7 @@ bool Dialog::recover() {
 }
 
 void Dialog::onReportsMissing() {
-    if (isEstablished() && !isMissingReports_ && !recovery_.isFull()) {
+    if (isAttached() && !isMissingReports_ && !recovery_.isFull()) {
         isMissingReports_ = true;
         requestReports();
     }
@@ -414,12 +467,22 @@ void Dialog::onReportsMissing() {
 
 void Dialog::onEvictedBelow(Seq oldest) {
     if (oldest > expectedReport() && !recovery_.skipTo(checkedSeq(oldest))) {
-        onLostBelow(oldest);
+        onLostBelow(oldest, oldest);
     }
 }
 
-void Dialog::onLostBelow(Seq seq) {
-    listener_.onReportsLost(std::exchange(point_.nextReportSeq, seq), seq);
+void Dialog::onLostBelow(Seq seq, Seq coveredFrom) {
+    if (restart_.isComparing() && !survives(restart_.forgoComparison(wantedReport() >= coveredFrom))) {
+        return;
+    }
+    const Seq from = std::exchange(point_.nextReportSeq, seq);
+    if (from < seq) {
+        restart_.advance(seq, 0, 0);
+        if (from < coveredFrom) {
+            listener_.onFillsMayBeLost(from, seq);
+        }
+        listener_.onReportsLost(from, seq);
+    }
 }
 
 }  // namespace tallystick::detail

@@ -132,7 +132,7 @@ void FeedHistory::onFailure(const Gap& gap) {
 
 // Gives up the reports before the longest history that it knows of, or else all.
 void FeedHistory::skipToShortHistory(const Gap& gap) {
-    search_.floor = search_.leastGone == 0 ? gap.to : search_.leastGone;
+    search_.floor = search_.coveredFrom = search_.leastGone == 0 ? gap.to : search_.leastGone;
     search_.leastGone = 0;
     search_.waited = {};
 }

@@ -13,6 +13,7 @@ public:
     explicit FeedHistory(const SessionConfig& config);
 
     Seq poll(const Gap& gap) override;
+    Seq coveredFrom() const override { return search_.coveredFrom; }
     Message take() override;
     void close() override;
 
@@ -23,6 +24,8 @@ private:
     struct Search {
         /// No history has the reports below this number.
         Seq floor = 0;
+        /// The floor, apart from what an answer has skipped.
+        Seq coveredFrom = 0;
         /// Where the longest of the histories begins that are too short; 0 for none.
         Seq leastGone = 0;
         std::size_t attempts = 0;

@@ -11,7 +11,6 @@
 #include <utility>
 
 #include "bytes.h"
-#include "takeover.h"
 
 namespace tallystick::detail {
 
@@ -178,6 +177,9 @@ void GatewayLink::onChallenge(std::string_view challenge) {
     }
     const auto clusterId = static_cast<std::int64_t>(readLittleEndian(&challenge[CHALLENGE_START.size()], 8));
     const bool isOtherCluster = config_.clusterId != 0 && clusterId != 0 && clusterId != config_.clusterId;
+    if (!isOtherCluster && (stored_.clusterId == 0 || stored_.clusterId == clusterId)) {
+        config_.takeoverId = std::max(config_.takeoverId, stored_.takeoverId);
+    }
     if (!isOtherCluster && !acceptSite(challenge.substr(CHALLENGE_NONCE_OFFSET))) {
         return;
     }

@@ -3,6 +3,7 @@
 #include "frames.h"
 #include "key.h"
 #include "socket.h"
+#include "takeover.h"
 #include "tallystick/connection.h"
 #include "wire.h"
 
@@ -49,6 +50,8 @@ public:
     std::int64_t clusterId() const { return config_.clusterId; }
     std::int64_t takeoverId() const { return config_.takeoverId; }
     void requireTakeover(std::int64_t id) { config_.takeoverId = id; }
+    /// Requires the takeover only of a site of that cluster, or of every site if the cluster id is 0.
+    void requireTakeoverOf(std::int64_t clusterId, std::int64_t id) { stored_ = {clusterId, id}; }
     const std::string& participant() const { return participant_; }
 
 private:
@@ -67,6 +70,7 @@ private:
     void refuse();
 
     GatewayConfig config_;
+    Site stored_;
     GatewayList gateways_;
     std::optional<Key> key_;
     std::string participant_;

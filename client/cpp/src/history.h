@@ -25,6 +25,8 @@ public:
     /// Returns the gap's first number that is not lost, or one of the constants. Unless that is the gap's end, take()
     /// has its report. Never blocks.
     virtual Seq poll(const Gap& gap) = 0;
+    /// Lost numbers below this one were given up. From it on, a history that covers them has skipped them.
+    virtual Seq coveredFrom() const = 0;
     /// Valid until the next poll.
     virtual Message take() = 0;
     /// The next poll is for a new gap.

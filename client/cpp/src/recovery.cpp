@@ -51,7 +51,7 @@ Recovery::Step Recovery::readGap(const Gap& gap) {
         return {Step::Kind::DELIVER, 0, history_->take()};
     }
     if (found > gap.from) {
-        return {Step::Kind::LOSE, found};
+        return {Step::Kind::LOSE, found, std::nullopt, history_->coveredFrom()};
     }
     return {found == History::UNCOUNTED ? Step::Kind::ATTACH : Step::Kind::WAIT, gap.to};
 }

@@ -19,6 +19,8 @@ public:
         Seq seq = 0;
         /// Valid until the next step.
         std::optional<Message> report = std::nullopt;
+        /// With LOSE: as History::coveredFrom().
+        Seq coveredFrom = 0;
     };
 
     /// Without a history it never becomes active.

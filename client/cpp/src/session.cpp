@@ -6,19 +6,14 @@
 #include "dialog.h"
 #include "feed_history.h"
 #include "gateway_link.h"
+#include "names.h"
 #include "polling.h"
 
 namespace tallystick {
 
 namespace {
 
-void checkName(const std::string& what, const std::string& name) {
-    if (name.empty() || name.size() > 24 ||
-        std::any_of(name.begin(), name.end(), [](char each) { return each <= ' ' || each > '~'; })) {
-        throw std::invalid_argument(what + " must be 1 to 24 printable ASCII characters without spaces: '" + name +
-                                    "'");
-    }
-}
+using detail::checkName;
 
 void checkRange(const char* rule, Nanos value, Nanos least, Nanos most) {
     if (value < least || value > most) {
@@ -43,6 +38,19 @@ const SessionConfig& validated(const SessionConfig& config) {
     if (config.resume.nextReportSeq < 0) {
         throw std::invalid_argument("nextReportSeq must not be negative");
     }
+    const ResumePoint& resume = config.resume;
+    if (config.restartFrom && (resume.nextReportSeq != 0 || resume.sessionId != 0 || resume.generation != 0)) {
+        throw std::invalid_argument("give either restartFrom or resume");
+    }
+    if (config.restartFrom && config.restartFrom->nextReportSeq < 1) {
+        throw std::invalid_argument("the restart point's nextReportSeq must be at least 1");
+    }
+    const auto mode = config.cancelOnDisconnect;
+    if (config.cancelOnExit &&
+        (config.cancelWindow != Nanos(0) || (mode != CancelOnDisconnect::NEVER && mode != CancelOnDisconnect::BOTH))) {
+        throw std::invalid_argument(
+            "cancelOnExit means cancelOnDisconnect BOTH with a cancelWindow of 0: set no other");
+    }
     return config;
 }
 
@@ -54,7 +62,11 @@ struct Session::Parts {
     Parts(const SessionConfig& config, SessionListener& listener)
         : link(config.gateway, detail::Key(config.keyFile), config.participant),
           history(config),
-          dialog(config, link, listener, config.recoveryTimeout > Nanos(0) ? &history : nullptr) {}
+          dialog(config, link, listener, config.recoveryTimeout > Nanos(0) ? &history : nullptr) {
+        if (config.restartFrom) {
+            link.requireTakeoverOf(config.restartFrom->clusterId, config.restartFrom->takeoverId);
+        }
+    }
 
     bool step() {
         if (const auto bundled = bundle.take()) {
@@ -66,7 +78,7 @@ struct Session::Parts {
             onMessage(link.message());
         } else if (event == Event::CONNECTED) {
             history.link().requireTakeover(link.takeoverId());
-            dialog.onConnected(link.token(), link.participant());
+            dialog.onConnected(link.token(), link.participant(), {link.clusterId(), link.takeoverId()});
         } else if (event == Event::LOST) {
             dialog.onDisconnected(link.failure().text);
         } else if (event == Event::REFUSED) {
@@ -197,6 +209,10 @@ std::size_t Session::unacknowledged() const {
 
 ResumePoint Session::resumePoint() const {
     return parts_->dialog.resumePoint();
+}
+
+const std::optional<RestartPoint>& Session::restartPoint() const {
+    return parts_->dialog.restartPoint();
 }
 
 }  // namespace tallystick

@@ -7,6 +7,12 @@
 
 namespace tallystick::detail {
 
+/// Which exchange a site serves, and the latest takeover in its history.
+struct Site {
+    std::int64_t clusterId = 0;
+    std::int64_t takeoverId = 0;
+};
+
 /// Why a site that lacks this takeover is refused.
 inline std::string outdatedSite(std::int64_t seenId) {
     return "refusing an old site of the exchange: takeover " + std::to_string(seenId) +

@@ -33,7 +33,8 @@ struct Ending {
         FINISHED,
         /// Another client has taken the session. Do not attach again automatically.
         SUPERSEDED,
-        /// Key, certificate or attachment was rejected. With the reason SITE_RETIRED, a takeover has replaced the site.
+        /// Key, certificate, attachment or restart point was rejected. With the reason SITE_RETIRED, a takeover has
+        /// replaced the site.
         REJECTED,
         /// The exchange ended the attachment.
         TERMINATED,
@@ -43,10 +44,27 @@ struct Ending {
         DIVERGED
     };
 
+    /// Why SessionConfig::restartFrom was rejected.
+    enum class BadPoint {
+        NONE,
+        /// The cluster id differs, or the report before the point does.
+        OTHER_EXCHANGE,
+        /// The participant or the name differs, or the session was removed and made again.
+        OTHER_SESSION,
+        /// Another site has taken over since the point was stored.
+        BEFORE_TAKEOVER,
+        /// The point is beyond the session's last report.
+        FUTURE,
+        /// The exchange was restored from a backup that may lack reports before the point.
+        LOST_IN_RESTORE
+    };
+
     Cause cause;
     /// For people.
     std::string text;
     RejectReason::Value reason = RejectReason::NONE;
+    /// Unless this is NONE, the cause is REJECTED, and the session has sent no command and delivered no report.
+    BadPoint badPoint = BadPoint::NONE;
 };
 
 /// Sleeps until one of these sessions and feeds has work, or for the timeout. Call it after their poll() returned 0.

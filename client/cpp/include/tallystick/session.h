@@ -38,6 +38,7 @@ public:
     /// Resolves the gateways' names again, which may block. Returns whether all were found.
     bool resolve();
 
+    /// Whether commands are accepted. False until the reports since SessionConfig::restartFrom are delivered.
     bool isEstablished() const;
     /// Null until it has ended.
     const Ending* ending() const;
@@ -51,6 +52,10 @@ public:
     std::size_t unacknowledged() const;
     /// Within a listener, it is behind the report at hand.
     ResumePoint resumePoint() const;
+    /// The point to store; poll() changes it in place. Within a listener, it is behind the report at hand. It is the
+    /// given point until the exchange has confirmed that one. Without one, it is empty until the session is
+    /// established.
+    const std::optional<RestartPoint>& restartPoint() const;
 
 private:
     struct Parts;

@@ -2,11 +2,15 @@
 
 #include <org_tallystick_codecs_entry/CancelOnDisconnect.h>
 
+#include <optional>
+
 #include "tallystick/connection.h"
+#include "tallystick/restart_point.h"
 
 namespace tallystick {
 
-/// Where a session stands in its reports. Store it with what they have changed, to continue after a restart.
+/// Where a session stands in its reports. A RestartPoint is checked further, and delays commands until the missed
+/// reports are delivered.
 struct ResumePoint {
     /// 0 for the next report that the exchange makes.
     Seq nextReportSeq = 0;
@@ -38,6 +42,12 @@ struct SessionConfig {
     /// Reports that the exchange no longer holds come from a feed process. One that is behind or has failed gets this
     /// long for the next report, up to a day. With 0, nothing is recovered.
     Nanos recoveryTimeout = std::chrono::seconds(30);
+    /// A stored Session::restartPoint(), in place of `resume`. Every report since then is delivered, or named as lost,
+    /// before onEstablished. A point that does not fit the exchange ends the session with an Ending::BadPoint.
+    std::optional<RestartPoint> restartFrom = std::nullopt;
+    /// Cancels the session's orders at any end of the program, and at its start those that an earlier run has left.
+    /// Means cancelOnDisconnect BOTH with a cancelWindow of 0, so leave those two unset.
+    bool cancelOnExit = false;
 };
 
 }  // namespace tallystick

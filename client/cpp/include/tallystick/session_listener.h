@@ -43,12 +43,15 @@ public:
     virtual void onAdminReport(entry::AdminReport& /*report*/) {}
     virtual void onBusinessReject(entry::BusinessMessageReject& /*reject*/) {}
 
-    /// Neither the exchange nor a feed process has given the reports from `from` to before `to`. They may include
-    /// fills: reconcile. No history has lists, status or a MassQuoteReport.
+    /// Neither the exchange nor a feed process has given the reports from `from` to before `to`. Unless
+    /// onFillsMayBeLost came first, they are only of kinds that no history has, such as lists and MassQuoteReport.
     virtual void onReportsLost(Seq /*from*/, Seq /*to*/) {}
     virtual void onGivenUp(const GivenUp& /*givenUp*/) {}
     /// For the log: the session layer deals with it.
     virtual void onMessageReject(entry::MessageReject& /*reject*/) {}
+    /// Precedes onReportsLost, with the same numbers, if they may include fills: no history reaches back to them, none
+    /// has answered, or the rules are older than version 5. Reconcile before you store a later restart point.
+    virtual void onFillsMayBeLost(Seq /*from*/, Seq /*to*/) {}
 };
 
 }  // namespace tallystick
