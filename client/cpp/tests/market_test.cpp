@@ -146,17 +146,18 @@ TEST(shouldKeepTheExampleWithinItsPositionLimit) {
         const Reader reader;
         example::Quoter quoter({10, 25, 1, ABSENT});
         auto& resting = quoter.resting(Side::BUY);
+        Quantity position = 0;
         for (int i = 0; i < 300; ++i) {
-            const auto quote = quoter.next(1, &reader.market.books().at(1));
+            const auto quote = quoter.next(1, &reader.market.books().at(1), position);
             const Quantity filledMeanwhile = std::min(resting.open, static_cast<Quantity>(dice.below(12)));
             resting.open -= filledMeanwhile;
-            quoter.onFill(Side::BUY, filledMeanwhile);
+            position += filledMeanwhile;
             if (quote) {
                 resting = {quote->bidPx, quote->bidQty};
                 quoter.resting(Side::SELL) = {quote->askPx, quote->askQty};
             }
         }
-        check(quoter.position() == 25);
+        check(position == 25);
     });
 }
 
