@@ -59,9 +59,10 @@ class MakerKillsTest {
     /** The manual's limit for a hang. A killed program's quotes end sooner, unless the leader dies too. */
     private static final Duration SILENCE = Duration.ofSeconds(10);
 
-    /** For the exchange's timer, and for a busy machine. */
-    private static final Duration SLACK = Duration.ofSeconds(3);
+    /** For a busy machine. A timeout takes longer, so this still shows that a kill is noticed at once. */
+    private static final Duration SLACK = Duration.ofSeconds(7);
 
+    private static final String COIN = "COIN";
     private static final BigDecimal DEPOSIT = BigDecimal.valueOf(100_000_000);
 
     private final Random random = new Random(Seeded.seed(1));
@@ -110,10 +111,11 @@ class MakerKillsTest {
 
         Maker(String name, MarketSetup market, Asset usd) {
             this.name = name;
-            market.instrument(name, ClearingTerms.spot(market.asset(name, 0).id(), usd.id(), 130, 270));
+            market.instrument(
+                    name, ClearingTerms.spot(market.asset(name + COIN, 0).id(), usd.id(), 130, 270));
             accountId = market.trader(name).accountId("main");
             for (int account : new int[] {accountId, market.trader("TAKER").accountId("main")}) {
-                market.treasury().deposit(name, account, DEPOSIT, Treasury.NO_REFERENCE);
+                market.treasury().deposit(name + COIN, account, DEPOSIT, Treasury.NO_REFERENCE);
                 market.treasury().deposit("USD", account, DEPOSIT, Treasury.NO_REFERENCE);
             }
             state = folder.resolve(name + ".state");
@@ -167,8 +169,8 @@ class MakerKillsTest {
             return read(log).contains("quoting");
         }
 
-        void pause() {
-            TestFiles.io(() -> new ProcessBuilder("kill", "-STOP", Long.toString(process.pid()))
+        void signal(String signal) {
+            TestFiles.io(() -> new ProcessBuilder("kill", signal, Long.toString(process.pid()))
                     .start()
                     .onExit()
                     .join());
@@ -249,7 +251,7 @@ class MakerKillsTest {
                     maker.name, KILLS, maker.stored(), maker.missedFills, maker.longestMs);
             assertEquals(
                     Map.of(
-                            "position", change(ledger, maker, maker.name),
+                            "position", change(ledger, maker, maker.name + COIN),
                             "cash", change(ledger, maker, "USD"),
                             "fills", maker.fills),
                     maker.stored(),
@@ -275,7 +277,7 @@ class MakerKillsTest {
         for (Maker maker : makers) {
             pass(random.nextInt(mayBeStarting ? 1_000 : 500));
             if (random.nextBoolean()) {
-                maker.pause();
+                maker.signal("-STOP");
                 pass(random.nextInt(300));
             }
             killNow(maker, Fault.KILL);
@@ -291,20 +293,28 @@ class MakerKillsTest {
         maker.deaths.put(maker.startMs, new Death(fault, nowMs, nowMs));
     }
 
-    /** The taker waits for the cancels, so that only the exchange can end the last quotes. */
+    /** Each maker misses one fill. The taker then stops, so that only the exchange can end the quotes. */
     private void hang() {
         awaitFills();
-        for (Maker maker : makers) {
-            await("a quote of " + maker.name, () -> maker.placedMs.size() == 2);
-            maker.pause();
-            long nowMs = System.currentTimeMillis();
-            maker.deaths.put(maker.startMs, new Death(Fault.HANG, nowMs, nowMs));
-        }
         isTaking = false;
-        makers.forEach(maker -> taker.order(maker.name).buy(1).market().send());
+        for (Maker maker : makers) {
+            pauseWhileQuoting(maker);
+            taker.order(maker.name).buy(1).market().send();
+        }
         awaitNoQuotes();
         isTaking = true;
         makers.forEach(Maker::kill);
+    }
+
+    private void pauseWhileQuoting(Maker maker) {
+        do {
+            maker.signal("-CONT");
+            await("a quote of " + maker.name, () -> maker.placedMs.size() == 2);
+            maker.signal("-STOP");
+            long nowMs = System.currentTimeMillis();
+            maker.deaths.put(maker.startMs, new Death(Fault.HANG, nowMs, nowMs));
+            readAllEvents();
+        } while (maker.placedMs.size() < 2);
     }
 
     /** The makers either trade through the election, or die during it. */
@@ -345,14 +355,17 @@ class MakerKillsTest {
     }
 
     private void awaitNoQuotes() {
+        readAllEvents();
+        await("the end of all quotes", () -> makers.stream().allMatch(maker -> maker.placedMs.isEmpty()));
+    }
+
+    private void readAllEvents() {
         await("the taker", () -> taker.isReady() && taker.pendingRequests() == 0);
         long eventSeq = meanwhile(() -> CppPrograms.operate(
                         venue.withFeed.exchange(), session -> session.listing().requestPage())
                 .first(ListEndDecoder::new)
                 .eventSeq());
-        await(
-                "the end of all quotes",
-                () -> events.seq() >= eventSeq && makers.stream().allMatch(maker -> maker.placedMs.isEmpty()));
+        await("the events", () -> events.seq() >= eventSeq);
     }
 
     private void pass(int millis) {

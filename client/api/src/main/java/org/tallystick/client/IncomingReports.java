@@ -128,7 +128,7 @@ final class IncomingReports {
         losses++;
         try {
             if (mayHoldFills) {
-                listener.onHistoryMissing(fromSeq, toSeq);
+                listener.onFillsMayBeLost(fromSeq, toSeq);
             }
         } finally {
             listener.onReportsLost(fromSeq, toSeq);

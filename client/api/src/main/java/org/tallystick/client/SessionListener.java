@@ -394,5 +394,5 @@ public interface SessionListener {
      * @param fromReportSeq the first lost report
      * @param nextReportSeq the report after the last lost one
      */
-    default void onHistoryMissing(long fromReportSeq, long nextReportSeq) {}
+    default void onFillsMayBeLost(long fromReportSeq, long nextReportSeq) {}
 }

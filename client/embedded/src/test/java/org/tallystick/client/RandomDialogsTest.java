@@ -141,7 +141,7 @@ class RandomDialogsTest {
         }
 
         @Override
-        public void onHistoryMissing(String name, long fromReportSeq, long nextReportSeq) {
+        public void onFillsMayBeLost(String name, long fromReportSeq, long nextReportSeq) {
             assertTrue(losesReports);
         }
 

@@ -192,7 +192,7 @@ class RandomRestartsTest {
         }
 
         @Override
-        public void onHistoryMissing(String name, long fromReportSeq, long nextReportSeq) {
+        public void onFillsMayBeLost(String name, long fromReportSeq, long nextReportSeq) {
             fills.add(MISSING);
             mayStore();
         }

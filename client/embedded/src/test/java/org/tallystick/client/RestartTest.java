@@ -77,7 +77,7 @@ class RestartTest implements TraderListener {
     }
 
     @Override
-    public void onHistoryMissing(String venue, long fromReportSeq, long nextReportSeq) {
+    public void onFillsMayBeLost(String venue, long fromReportSeq, long nextReportSeq) {
         heard.add("missing " + fromReportSeq + " to " + nextReportSeq);
     }
 

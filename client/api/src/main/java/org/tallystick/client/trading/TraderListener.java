@@ -29,7 +29,7 @@ public interface TraderListener extends DialogListener {
      * The session's reports from the first number up to, but not including, the second are lost: neither the exchange nor a history
      * has them. They may include fills, so take positions and cash from the exchange. By default, this is logged.
      */
-    default void onHistoryMissing(String venue, long fromReportSeq, long nextReportSeq) {
+    default void onFillsMayBeLost(String venue, long fromReportSeq, long nextReportSeq) {
         Callbacks.warn("no history has the reports " + fromReportSeq + " to " + (nextReportSeq - 1)
                 + (venue.isEmpty() ? "" : " of " + venue) + ", which may include fills");
     }

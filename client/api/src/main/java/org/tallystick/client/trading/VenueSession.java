@@ -399,12 +399,12 @@ final class VenueSession implements SessionListener, ConnectionListener {
     }
 
     @Override
-    public void onHistoryMissing(long fromReportSeq, long nextReportSeq) {
+    public void onFillsMayBeLost(long fromReportSeq, long nextReportSeq) {
         if (isRestarting) {
             dialogs.beginRound();
             dialogs.onLoss();
         }
-        callbacks.tell(listener -> listener.onHistoryMissing(catalogue.venue, fromReportSeq, nextReportSeq));
+        callbacks.tell(listener -> listener.onFillsMayBeLost(catalogue.venue, fromReportSeq, nextReportSeq));
     }
 
     @Override

@@ -208,7 +208,7 @@ class RecoveryFaultsTest {
             }
 
             @Override
-            public void onHistoryMissing(String name, long fromReportSeq, long nextReportSeq) {
+            public void onFillsMayBeLost(String name, long fromReportSeq, long nextReportSeq) {
                 heard.add("missing");
             }
         };
