@@ -286,6 +286,10 @@ final class MarketMakingTest {
         maker.post("/orders/cancelAfter", "{'timeout':1}").ok();
         maker.await(OPEN, answer -> answer.ok().size() <= 3);
         assertEquals("21 26 4", resting());
+
+        post(maker, MAKE, "{'side':'sell','type':'limit','qty':1,'limit':30}").ok();
+        maker.post("/orders/cancelAfter", "{'timeout':3600,'now':true}").ok();
+        assertEquals("21 26 4", resting());
     }
 
     @Test

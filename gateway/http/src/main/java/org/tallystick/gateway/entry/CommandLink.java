@@ -34,7 +34,8 @@ public abstract class CommandLink {
     /** {@return what completes when the market has an event, and fails if that takes too long} */
     abstract CompletableFuture<Void> reached(long seq);
 
-    abstract CompletableFuture<Void> cancelAfter(String participant, Duration window);
+    /** Sets the dead man's switch. A switch that is on with a window of zero fires immediately. */
+    abstract CompletableFuture<Void> cancelAfter(String participant, Duration window, boolean isOn);
 
     /** {@return the ids that were never used; below 1 under older rules, and for a participant that may not know them} */
     public CompletableFuture<NameDirectory.NextIds> nextIds(String participant) {

@@ -60,9 +60,13 @@ record ControlRoutes(OrderRequests requests) {
         Fields fields = Fields.of(call);
         fields.require("timeout");
         long seconds = fields.whole("timeout", 0, TimeUnit.NANOSECONDS.toSeconds(MessageLimits.MAX_CANCEL_WINDOW_NS));
+        boolean firesNow = fields.flag("now");
         fields.end();
-        return requests.link()
-                .cancelAfter(call.caller().participant(), Duration.ofSeconds(seconds))
+        CommandLink link = requests.link();
+        String participant = call.caller().participant();
+        CompletableFuture<Void> fired =
+                firesNow ? link.cancelAfter(participant, Duration.ZERO, true) : CompletableFuture.completedFuture(null);
+        return fired.thenCompose(done -> link.cancelAfter(participant, Duration.ofSeconds(seconds), seconds > 0))
                 .thenApplyAsync(set -> Map.of("timeout", seconds), call.executor());
     }
 }

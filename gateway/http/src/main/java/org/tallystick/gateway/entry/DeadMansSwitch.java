@@ -20,7 +20,7 @@ final class DeadMansSwitch implements SessionListener {
     private static final String SESSION = "cancel-after";
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private record Winding(Duration window, long deadlineNs, CompletableFuture<Void> done) {}
+    private record Winding(Duration window, boolean isOn, long deadlineNs, CompletableFuture<Void> done) {}
 
     private final ExchangeConnection connection;
     private final String participant;
@@ -34,8 +34,8 @@ final class DeadMansSwitch implements SessionListener {
         this.participant = participant;
     }
 
-    void set(Duration window, Duration timeout, CompletableFuture<Void> done) {
-        waiting.add(new Winding(window, System.nanoTime() + timeout.toNanos(), done));
+    void set(Duration window, boolean isOn, Duration timeout, CompletableFuture<Void> done) {
+        waiting.add(new Winding(window, isOn, System.nanoTime() + timeout.toNanos(), done));
     }
 
     /** {@return whether nothing is left to do} */
@@ -49,8 +49,7 @@ final class DeadMansSwitch implements SessionListener {
             session.terminate();
         } else if (session == null && !waiting.isEmpty() && nowNs - notBeforeNs >= 0) {
             present = waiting.peek();
-            CancelOnDisconnect mode =
-                    present.window().isZero() ? CancelOnDisconnect.NEVER : CancelOnDisconnect.PARTICIPANT;
+            CancelOnDisconnect mode = present.isOn() ? CancelOnDisconnect.PARTICIPANT : CancelOnDisconnect.NEVER;
             Duration retry = Duration.ofMillis(500);
             session = connection.openSession(
                     new SessionConfig(

@@ -83,10 +83,10 @@ public final class DirectLink extends CommandLink implements AutoCloseable {
     }
 
     @Override
-    CompletableFuture<Void> cancelAfter(String participant, Duration window) {
+    CompletableFuture<Void> cancelAfter(String participant, Duration window, boolean isOn) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         DeadMansSwitch timer = new DeadMansSwitch(connection, participant);
-        timer.set(window, PATIENCE, done);
+        timer.set(window, isOn, PATIENCE, done);
         return await(done, timer::work);
     }
 

@@ -407,10 +407,10 @@ public final class ExchangeLink extends CommandLink implements RequestAuthentica
     }
 
     @Override
-    CompletableFuture<Void> cancelAfter(String participant, Duration window) {
+    CompletableFuture<Void> cancelAfter(String participant, Duration window, boolean isOn) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         post(() -> switches.computeIfAbsent(participant, name -> new DeadMansSwitch(connection, name))
-                .set(window, timeout, done));
+                .set(window, isOn, timeout, done));
         return done;
     }
 

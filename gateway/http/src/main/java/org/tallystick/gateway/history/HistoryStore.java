@@ -1,5 +1,6 @@
 package org.tallystick.gateway.history;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -87,6 +88,7 @@ public final class HistoryStore implements AutoCloseable {
     private Path file;
     private FileChannel claim;
     private StoreQueries queries;
+    private Restores restores;
     private volatile LongSupplier liveSeq = () -> 0;
     private volatile long storedSeq = -1;
     private volatile ExportException damage;
@@ -261,6 +263,11 @@ public final class HistoryStore implements AutoCloseable {
         }
     }
 
+    /** The restores from a backup, once the store has an event. */
+    ObjectNode restores(long seq) {
+        return ask(seq, unused -> restores.list());
+    }
+
     /** Asks the store once it has an event; an {@link ApiException} where it cannot answer in time. */
     <T> T ask(long seq, Function<StoreQueries, T> question) {
         if (!admitted.tryAcquire()) {
@@ -381,6 +388,7 @@ public final class HistoryStore implements AutoCloseable {
         Names names = new Names();
         deletedNs = Long.MIN_VALUE;
         queries = new StoreQueries(store);
+        restores = new Restores(store);
         damage = null;
         HistoryPace pace = new HistoryPace(() -> liveSeq.getAsLong(), HistoryPace::machineLoad, System.nanoTime());
         RowSink sink = batch -> publish(batch.checkpoint().lastSeq(), () -> {

@@ -17,6 +17,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.archive.purge.Bound;
+import org.tallystick.archive.restore.RecordSpan;
+import org.tallystick.archive.restore.Restore;
+import org.tallystick.archive.source.JobProgress;
+import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.client.trading.DialogListener;
 import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.connector.ConnectorConfig;
@@ -29,6 +34,7 @@ import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.GatewayFixture;
 import org.tallystick.gateway.StoppableExchange;
 import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.node.NodeConfig;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.WebClient;
 
@@ -134,6 +140,33 @@ class RestoredExchangeTest {
         assertEquals(latest, alice.get("/health").header(HISTORY));
         assertEquals("10.00, 9.00", bids(alice.with(HISTORY, latest)));
         resumeWithSnapshot(watcher, "bids 1000 1 1", "bids 900 1 1");
+    }
+
+    @Test
+    void shouldListTheLastEventThatARestoreHasKept() throws IOException {
+        exchange = new StoppableExchange(folder);
+        exchange.start("node");
+        try (MarketSetup market = MarketSetup.on(exchange)) {
+            market.instrument("ABC").participant("ALICE");
+        }
+        token = new ApiTokens(folder.resolve("gateway")).create("ALICE", List.of("view", "trade"), "");
+        WebClient alice = startGateway();
+        long orderSeq = alice.post(MAKE, order("buy", 9)).ok().get("seq").asLong();
+        assertEquals(0, alice.get("/restores").ok().get("restores").size());
+        CloseHelper.closeAll(gateway, exchange);
+
+        RecordSpan span = RecordSpan.of(
+                NodeFolder.open(folder.resolve("node")), Long.MAX_VALUE, new Bound("all", 0, 0), JobProgress.NONE);
+        Restore.run(List.of(NodeConfig.builder(folder.resolve("restored")).build()), span, JobProgress.NONE);
+        exchange.start("restored");
+        alice = startGateway();
+
+        WebClient.Answer listed = alice.await("/restores", answer -> answer.status() == 200);
+        assertEquals(listed.header(HISTORY) + " 0", listed.text("restores/0/history", "restores/0/previousHistory"));
+        long restoredSeq = Long.parseLong(listed.text("restores/0/restoredSeq"));
+        assertTrue(restoredSeq >= orderSeq);
+        assertTrue(
+                restoredSeq < alice.post(MAKE, order("buy", 8)).ok().get("seq").asLong());
     }
 
     private Watcher resumeWithSnapshot(Watcher lost, String... book) {
