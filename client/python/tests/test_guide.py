@@ -67,6 +67,8 @@ def run_examples(export, work):
     assert said.startswith("FILLED ")
     assert "\nPRICE_OFF_TICK limit\n" in said
     assert "\nSELL " in said
+    assert '"point": "live-1 ' in (work / "state.json").read_text()
+    (work / "state.json").unlink()
 
 
 @pytest.fixture(scope="module")

@@ -8,7 +8,7 @@ import pytest
 from conftest import free_port, tally, wait_until
 from tallystick import Backtest, Client, Live, Refused, Unavailable
 
-PERPETUALS = [f"P{number}" for number in range(12)]
+PERPETUALS = [f"P{number}" for number in range(15)]
 INSTRUMENTS = [
     "symbol,kind,price_decimals,tick_size,qty_decimals,lot_size,quote_asset,taker_fee_ppm,initial_ppm,maintenance_ppm",
     "USD,ASSET,,,2,,,,,",
@@ -172,6 +172,30 @@ def test_counts_funding_apart_and_closes_in_an_auction(both):
     both.agree("4.15", ticker, 0)
 
 
+def test_restarts_with_all_that_it_missed(both):
+    ticker, busted = next(UNUSED), next(UNUSED)
+    before = both.live.restart_point
+    both.open(2, ticker)
+    steps = [wait_until(lambda: (step := both.live.step()).fills and step)]
+    point = both.live.restart_point
+    both.open(3, ticker)
+    both.open(1, busted)
+    both.operate(busted, "bust", trade_id=both.me.fills(last=1)[0].trade_id)
+    both.operator.set_mark(ticker, 70)
+
+    with Live(both.test.url, both.test._paper.server()["token"], restart_from=point) as live:
+        steps.append(live.step())
+    with Live(both.test.url, both.test._paper.server()["token"], restart_from=before) as live:
+        whole = live.step()
+
+    assert [[fill.qty for fill in step.fills] for step in steps] == [[2], [3, 1]]
+    assert [(bust.ticker, bust.signed_qty) for bust in steps[1].busts] == [(busted, -1)]
+    assert sum(each.signed_qty for step in steps for each in step.fills + step.busts + step.margin_events) == 0
+    assert steps[0].fees + steps[1].fees == whole.fees == Decimal("0.50")
+    assert both.me.balances()[0].debt > 0
+    both.agree(whole.profit, ticker, 0)
+
+
 def test_sets_and_shows_the_terms(operator):
     ticker = next(UNUSED)
     operator.set_index(ticker, 99)
@@ -187,3 +211,27 @@ def test_sets_and_shows_the_terms(operator):
     assert asset.next_funding_time == datetime(2026, 1, 5, 10, tzinfo=timezone.utc)
     assert asset.next_funding_rate == Decimal("0.005")
     assert operator.asset("FUT").clearing.basis_ppm == -150_000
+
+
+def test_ends_orders_with_their_program(both, test):
+    def start():
+        return Live(test.url, test._paper.server()["token"], cancel_on_exit=5)
+
+    def resting():
+        return [order.limit for order in both.me.open_orders(ticker)]
+
+    ticker = next(UNUSED)
+    both.me.buy(ticker, 1, limit=1, keep_on_disconnect=True)
+    both.me.buy(ticker, 1, limit=2)
+    with pytest.raises(KeyError), start() as live:
+        assert resting() == [1]
+        live.client.buy(ticker, 1, limit=3)
+        raise KeyError
+    assert resting() == [1]
+
+    with start() as hanging:
+        hanging.client.buy(ticker, 1, limit=4)
+        assert resting() == [1, 4]
+        test.step()  # The flow's last row moves the clock, so this test comes last.
+        assert resting() == [1]
+    both.me.cancel_all()

@@ -4,11 +4,14 @@ from .backtest import Backtest, Latency
 from .client import Client
 from .errors import (
     BacktestFailed,
+    EventsMissing,
+    Gap,
     HistoryLost,
     ImportFailed,
     OutcomeUnknown,
     OutdatedSite,
     Refused,
+    RestartError,
     TallystickError,
     Unavailable,
 )
@@ -53,7 +56,9 @@ __all__ = [
     "Clearing",
     "Client",
     "Drift",
+    "EventsMissing",
     "Fill",
+    "Gap",
     "HistoryLost",
     "ImportFailed",
     "Latency",
@@ -73,6 +78,7 @@ __all__ = [
     "QueueRange",
     "Quote",
     "Refused",
+    "RestartError",
     "Result",
     "Rows",
     "Sharpe",

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, NamedTuple
 
 from .models import Order
 
@@ -48,6 +48,41 @@ class OutcomeUnknown(TallystickError):
 
 class HistoryLost(TallystickError):
     """A stream cannot continue without a gap: the exchange was restored from a backup, or the events are not kept."""
+
+
+class Gap(NamedTuple):
+    """The events from `first_seq` to `last_seq`, of which the gateway cannot say whether any were yours."""
+
+    kind: str
+    """The field of `Step` that may lack some: fills, busts, margin_events or mmp_triggers."""
+    first_seq: int
+    last_seq: int
+
+
+class EventsMissing(HistoryLost):
+    """The gateway no longer has all that happened since a restart point, or since a stream's last event."""
+
+    def __init__(self, gaps: tuple[Gap, ...]) -> None:
+        super().__init__(gaps)
+        self.gaps = gaps
+
+    def __str__(self) -> str:
+        ranges = (f"the {gap.kind} of events {gap.first_seq} to {gap.last_seq}" for gap in self.gaps)
+        return f"the gateway no longer keeps {', '.join(ranges)}"
+
+
+class RestartError(TallystickError):
+    """A restart point does not fit the exchange. No command was sent.
+
+    `cause` is OTHER_EXCHANGE, OTHER_SESSION (another participant or shard), FUTURE, BEFORE_TAKEOVER or LOST_IN_RESTORE.
+    """
+
+    def __init__(self, cause: str, reason: str) -> None:
+        super().__init__(cause, reason)
+        self.cause = cause
+
+    def __str__(self) -> str:
+        return f"{self.cause}: {self.args[1]}"
 
 
 class BacktestFailed(TallystickError):

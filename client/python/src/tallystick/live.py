@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import functools
 import itertools
 import math
+import re
 import time
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack
@@ -12,29 +14,49 @@ from decimal import Decimal
 from typing import Any
 
 from .client import Client
-from .errors import Refused
+from .errors import EventsMissing, Refused
+from .exit_timer import ExitTimer
 from .live_profit import LiveProfit
-from .models import MmpTrigger
+from .models import Fill, MarginEvent, MmpTrigger
 from .nowait import Command, Nowait, raise_mistake, rejections_of
+from .own_events import OwnEvents
+from .restart import RestartPoint, find_start
 from .steps import Step
-from .streams import Stream
 
 _MOST_IN_BATCH = 50
+_TRADING_PATH = re.compile(r"/orders/(makeOrder|replaceOrder|massQuote|batch)|/positions/close")
 
 
 class _QueuingClient(Client):
-    """Sends the commands of `nowait` ahead of any other."""
+    """Sends the commands of `nowait` ahead of any other. Guards orders after a restart, and after a hang."""
 
     def __init__(self, url: str | Sequence[str] | None, token: str | None, **options: Any) -> None:
         super().__init__(url, token, **options)
         self.queued: list[Command] = []
         self.rejections: list[Refused] = []
+        self.may_trade = True
+        self.timer: ExitTimer | None = None
+
+    def queue(self, command: Command) -> None:
+        self._check_may_trade(command.path)
+        self.queued.append(command)
+
+    def _check_may_trade(self, path: str) -> None:
+        if not self.may_trade and _TRADING_PATH.search(path):
+            raise RuntimeError("after a restart, take the first step before trading: it has the fills that you missed")
+
+    def _cover(self, *paths: str) -> None:
+        if self.timer and any(map(_TRADING_PATH.search, paths)):
+            self.timer.cover_order()
 
     def post(self, path: str, *, request_id: str | None = None, **fields: Any) -> Any:
+        self._check_may_trade(path)
         self.flush()
+        self._cover(path)
         return super().post(path, request_id=request_id, **fields)
 
     def flush(self) -> None:
+        self._cover(*(command.path for command in self.queued))
         commands, self.queued[:] = self.queued[:], []
         for is_alone, run in itertools.groupby(commands, lambda command: command.in_batch is None):
             while some := list(itertools.islice(run, 1 if is_alone else _MOST_IN_BATCH)):
@@ -54,7 +76,7 @@ class _QueuingClient(Client):
 class Live:
     """Has the `client`, `nowait` and `steps` of a `Backtest`, at a real exchange and by your machine's clock.
 
-    The profit of a step counts fills, fees, margin events, funding and debts since the start.
+    The profit of a step counts fills, fees, margin events, funding and debts since the start, or the restart point.
     """
 
     def __init__(
@@ -65,24 +87,53 @@ class Live:
         duration: float = math.inf,
         currency: str | None = None,
         shard: int | None = None,
+        restart_from: str | None = None,
+        allow_missing: bool = False,
+        cancel_on_exit: int | None = None,
         **options: Any,
     ) -> None:
         """
         `url`, `token` and `options` are those of `Client`. The steps end after `duration` seconds.
         `currency` is that of profit and fees, by default that of the first fill. Fills come from one `shard`.
+
+        `restart_from` is the `restart_point` of an earlier run. The first step then has all that happened since, and
+        an order before that step raises RuntimeError. Raises ValueError if the text is no point, RestartError if the
+        point does not fit, and EventsMissing if the gateway lacks some events, unless you pass `allow_missing`.
+
+        With `cancel_on_exit`, all orders of the participant on this shard end at the start, at `close`, and at most
+        that many seconds after the steps stop. Orders with `keep_on_disconnect` stay.
         """
+        stored = None if restart_from is None else RestartPoint.parse(restart_from)
         with ExitStack() as parts:
             self._client = _QueuingClient(url, token, **options)
             self.client = parts.enter_context(self._client)
-            self.nowait = Nowait(self._client.queued.append, self._client._new_id)
-            self._fills = parts.enter_context(self.client.watch_fills(shard=shard))
-            self._margin_events = parts.enter_context(self.client.watch_margin_events(shard=shard))
-            self._mmp = parts.enter_context(self.client.subscribe("mmp", shard=shard))
-            self._mmp.restart(self._fills.seq)
-            self._triggers = Stream(MmpTrigger, "triggers", self._mmp, history=lambda *_: [])
-            self._earned = LiveProfit(self.client, currency, shard, self._fills.seq)
+            self.nowait = Nowait(self._client.queue, self._client._new_id)
+            # The switch must not send the commands of `nowait`.
+            set_switch = functools.partial(Client.post, self._client, "/orders/cancelAfter", shard=shard)
+            self._timer = None if cancel_on_exit is None else ExitTimer(cancel_on_exit, set_switch)
+            start, newest = find_start(self.client, shard, stored)
+            if self._timer:
+                self._timer.start()
+                parts.callback(self._timer.close)
+            if stored:
+                # The predecessor's orders may have traded until just now.
+                newest = self.client._newest_event(shard=shard)
+            self._earned = LiveProfit(self.client, currency, shard, min(start.fills_seq, start.margin_seq), newest)
+            self._events = OwnEvents(self.client, shard, start, self._earned.add)
+            parts.callback(self._events.close)
+            self.missing = self._events.catch_up(newest)
+            """What the first step may lack. Empty without `allow_missing`."""
+            if self.missing and not allow_missing:
+                raise EventsMissing(self.missing)
+            self._client.may_trade = stored is None
+            self._client.timer = self._timer
             self._parts = parts.pop_all()
         self._end = time.monotonic() + duration
+
+    @property
+    def restart_point(self) -> str:
+        """One line that matches exactly the steps returned so far. Store it with your state, for `restart_from`."""
+        return str(self._events.point)
 
     @property
     def is_ended(self) -> bool:
@@ -92,46 +143,42 @@ class Live:
         """Steps at whole multiples of `seconds`. It skips those that pass while the strategy is busy."""
         if not seconds > 0:
             raise ValueError("pass seconds above 0")
+        sleep = self._timer.sleep if self._timer else time.sleep
         while not self.is_ended:
             self._client.flush()
-            time.sleep(max(0, min(seconds - time.time() % seconds, self._end - time.monotonic())))
+            sleep(max(0, min(seconds - time.time() % seconds, self._end - time.monotonic())))
             yield self.step()
 
     def step(self) -> Step:
-        """Sends the commands of `nowait`, and returns the state now."""
+        """Sends the commands of `nowait`, and returns the state now. If this raises, the next step has the fills."""
         self._client.flush()
         positions = self.client.positions()
-        fills = self._fills._drain()
-        events = self._margin_events._drain()
-        self._earned.update([*fills, *events], positions, min(self._fills.seq, self._margin_events.seq))
+        self._events.collect()
+        self._earned.update(positions, self._events.seq)
         held = {asset.ticker: Decimal(0) for asset in self._earned.assets.values()}
         for position in positions:
             held[position.ticker] = held.get(position.ticker, 0) + position.qty
+        if self._timer:
+            self._timer.renew()
         rejections, self._client.rejections = tuple(self._client.rejections), []
         raise_mistake(rejections)
+        events = self._events.take()
+        self._client.may_trade = True
         return Step(
             time=datetime.now(timezone.utc),
             rows=0,
             profit=self._earned.profit,
             fees=self._earned.fees,
-            fills=tuple(fill for fill in fills if not fill.busted),
+            fills=tuple(each for each in events if isinstance(each, Fill) and not each.busted),
             positions=held,
             rejections=rejections,
-            mmp_triggers=tuple(self._new_triggers()),
+            mmp_triggers=tuple(each for each in events if isinstance(each, MmpTrigger)),
+            busts=tuple(each for each in events if isinstance(each, Fill) and each.busted),
+            margin_events=tuple(each for each in events if isinstance(each, MarginEvent)),
         )
 
-    def _new_triggers(self) -> list[MmpTrigger]:
-        try:
-            return [] if self._mmp.is_closed else self._triggers._drain()
-        except Refused as refusal:
-            if refusal.code != "BAD_VALUE":
-                raise
-            # An older gateway has no such channel.
-            self._mmp.close()
-            return []
-
     def close(self) -> None:
-        """Sends the commands of `nowait`, and closes the connections. Orders stay in the market."""
+        """Sends the commands of `nowait`, and closes the connections. Without `cancel_on_exit`, orders stay."""
         with self._parts:
             self._client.flush()
             raise_mistake(tuple(self._client.rejections))

@@ -25,8 +25,8 @@ class LiveProfit:
     history, which is slow, and so is asked only after they have happened.
     """
 
-    def __init__(self, client: Reader, currency: str | None, shard: int | None, seq: int) -> None:
-        """It counts from the event after `seq`."""
+    def __init__(self, client: Reader, currency: str | None, shard: int | None, seq: int, newest_seq: int) -> None:
+        """Counts from the event after `seq`. After a restart, that is older than the exchange's `newest_seq`."""
         self.assets: dict[int, Asset] = {}
         """By id, also those that have been delisted."""
         self.fees = Decimal(0)
@@ -41,7 +41,10 @@ class LiveProfit:
         self._delisted: set[int] = set()
         self._unbooked: deque[Fill | MarginEvent] = deque()
         self._shortfalls: list[MarginEvent] = []
-        self._debts = self._start_debts = self._read_debts()
+        self._debts = self._read_debts()
+        self._start_debts = defaultdict(Decimal, self._debts)
+        """As of `newest_seq` at first. Each missed change of a debt is taken back out when it is booked."""
+        self._newest_seq = newest_seq
         self._retry_time = 0.0
 
     @property
@@ -50,9 +53,11 @@ class LiveProfit:
         owed = self._debts.get(self._currency, 0) - self._start_debts.get(self._currency, 0)
         return self._cash + self._payments[self._currency] + held - owed
 
-    def update(self, changes: Iterable[Fill | MarginEvent], positions: Iterable[Position], seq: int) -> None:
-        """Takes the changes since the last call. They are complete up to the event `seq`."""
-        self._unbooked += changes
+    def add(self, change: Fill | MarginEvent) -> None:
+        self._unbooked.append(change)
+
+    def update(self, positions: Iterable[Position], seq: int) -> None:
+        """Books the changes that were added, which are complete up to the event `seq`."""
         listed = {asset.asset_id: asset for asset in self._client.assets()}
         self.assets |= listed
         while self._unbooked:
@@ -115,19 +120,23 @@ class LiveProfit:
 
     def _read_statement(self) -> None:
         query = {"after": self._statement_seq, "holds": False, "limit": _PAGE_ROWS, "shard": self._shard}
-        rows, is_whole = self._client._forward("/statement", "entries", **query)
-        if not is_whole:
+        rows, lost_seq = self._client._forward("/statement", "entries", **query)
+        if lost_seq:
             warnings.warn("the profit may lack funding that the gateway no longer keeps", stacklevel=5)
         for entry in map(StatementEntry.from_json, rows):
             self._statement_seq = entry.seq
             if entry.kind in ("FUNDING", "DEBT"):
                 self._payments[entry.currency] += entry.amount
+            if entry.kind == "DEBT" and entry.seq <= self._newest_seq:
+                self._start_debts[entry.currency] -= entry.amount
 
     def _book_shortfall(self, event: MarginEvent) -> None:
         """Funding counts as it was paid, so only a shortfall of another settlement cycle corrects the fills."""
+        missing = (event.due or 0) - (event.paid or 0)
         if self._last_row(event.raw["assetID"], "marks", event.seq).get("kind") != "FUNDING":
-            missing = (event.due or 0) - (event.paid or 0)
             self._cash += missing if event.event == "LOSS_UNPAID" else -missing
+        if event.event == "LOSS_UNPAID" and event.seq <= self._newest_seq:
+            self._start_debts[event.currency] -= missing
 
     def _read_last_price(self, asset: Asset) -> None:
         is_derivative = asset.clearing and asset.clearing.kind != "SPOT"

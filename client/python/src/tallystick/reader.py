@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import Any
 from urllib.parse import quote
 
-from .errors import HistoryLost, Refused
+from .errors import EventsMissing, Gap, Refused
 from .gateways import Gateways
 from .live_book import LiveBook
 from .models import (
@@ -211,16 +211,22 @@ class Reader:
                 warnings.warn(f"the gateway keeps no {field} from before {rows.kept_from}", stacklevel=3)
         return rows
 
-    def _forward(self, path: str, field: str, **query: Any) -> tuple[Items, bool]:
-        """Returns the rows of all pages, and whether the gateway has kept all that were asked for."""
+    def _forward(self, path: str, field: str, **query: Any) -> tuple[Items, int]:
+        """Returns the rows of all pages, and the last event asked for that the gateway no longer keeps, or 0."""
         rows: Items = []
-        is_whole = True
+        lost_seq = 0
         while True:
-            page = self.get(path, **query)
+            try:
+                page = self.get(path, **query)
+            except Refused as refusal:
+                if refusal.code != "HISTORY_NOT_KEPT":
+                    raise
+                page = {field: [], "keptFrom": refusal.details["keptFrom"]}
             rows += page[field]
-            is_whole &= "keptFrom" not in page or page["keptFrom"]["seq"] <= query.get("after", 0) + 1
+            if "keptFrom" in page and page["keptFrom"]["seq"] > query.get("after", 0) + 1:
+                lost_seq = page["keptFrom"]["seq"] - 1
             if "next" not in page:
-                return rows, is_whole
+                return rows, lost_seq
             query["after"] = page["next"]
 
     def mmp(self, ticker: str | None = None, *, account: str | int | None = None) -> Rows[Mmp]:
@@ -254,13 +260,14 @@ class Reader:
 
     def _watch(self, kind: type[M], path: str, channel: str, after: int | None, **request: Any) -> Stream[M]:
         field, busted = ("events", None) if channel == "margin" else (channel, True)
+        kind_name = "margin_events" if channel == "margin" else channel
 
         def history(after: int, last: int) -> Items:
             named = request | subscription._instrument
             query = {"after": after, "before": last + 1, "limit": _PAGE_ROWS, "shard": named.get("shard")}
-            rows, is_whole = self._forward(path.format(segment(named.get("asset", ""))), field, busted=busted, **query)
-            if not is_whole:
-                raise HistoryLost(f"the gateway no longer keeps the {field} after event {after}")
+            rows, lost_seq = self._forward(path.format(segment(named.get("asset", ""))), field, busted=busted, **query)
+            if lost_seq:
+                raise EventsMissing((Gap(kind_name, after + 1, min(lost_seq, last)),))
             return rows
 
         start = self._newest_event(**request) if after is None else after

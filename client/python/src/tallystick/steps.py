@@ -13,7 +13,7 @@ from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
 from .errors import Refused
-from .models import Fill, MmpTrigger, Model
+from .models import Fill, MarginEvent, MmpTrigger, Model
 from .nowait import rejections_of
 
 EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
@@ -42,6 +42,10 @@ class Step(Model):
     """Of the commands of `nowait`, since the previous step."""
     mmp_triggers: tuple[MmpTrigger, ...] = field(default=(), repr=False)
     """Of your market maker protections, since the previous step."""
+    busts: tuple[Fill, ...] = field(default=(), repr=False)
+    """The fills that were busted since the previous step, with the opposite `signed_qty`. Only `Live` has any."""
+    margin_events: tuple[MarginEvent, ...] = field(default=(), repr=False)
+    """Since the previous step. Only `Live` has any."""
 
     if not TYPE_CHECKING:
 

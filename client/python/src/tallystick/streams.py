@@ -8,11 +8,11 @@ from collections import deque
 from collections.abc import Callable, Iterator
 from typing import Any, Generic
 
-from .errors import HistoryLost
+from .errors import EventsMissing, Gap, HistoryLost
 from .models import M
 from .subscription import Subscription
 
-_BUSTS_IN_SNAPSHOT = 50
+_ITEMS_IN_SNAPSHOT = 50
 _CONNECT_SECONDS = 5
 _POLL_SECONDS = 0.01
 
@@ -26,9 +26,9 @@ class Stream(Generic[M]):
     """
 
     def __init__(
-        self, kind: type[M], field: str, subscription: Subscription, history: Callable[[int, int], Items]
+        self, kind: type[M], field: str, subscription: Subscription, history: Callable[[int, int], Items] | None
     ) -> None:
-        """`history` returns the items after one event, up to and including another."""
+        """`history` returns the items after one event, up to and including another. Triggers have no history."""
         self._kind = kind
         self._field = field
         self._subscription = subscription
@@ -36,6 +36,8 @@ class Stream(Generic[M]):
         self._pending: deque[dict[str, Any]] = deque()
         self._seq = subscription.seq or 0
         self._loss = ""
+        self._gaps: list[Gap] | None = None
+        """If set, gets the ranges that the gateway no longer has, and the stream continues after each."""
 
     @property
     def seq(self) -> int:
@@ -49,15 +51,14 @@ class Stream(Generic[M]):
         self._pending.clear()
         return items
 
-    def _drain(self) -> list[M]:
-        """Returns all that has arrived. It waits for a connection, whose handshake would else take several calls."""
-        items: list[M] = []
+    def _drain(self) -> Iterator[M]:
+        """Yields all that has arrived. It waits for a connection, whose handshake would else take several calls."""
         deadline = time.monotonic() + _CONNECT_SECONDS
         while True:
             some = self.poll(0 if self._subscription.is_live else _POLL_SECONDS)
-            items += some
+            yield from some
             if not some and (self._subscription.is_live or time.monotonic() >= deadline):
-                return items
+                return
 
     def __iter__(self) -> Iterator[M]:
         while self._await_items(None):
@@ -90,14 +91,38 @@ class Stream(Generic[M]):
         elif message.get("gap") == "REDEFINED" and self._seq > 0 and self._subscription._is_by_ticker:
             self._loss = f"at event {self._seq}, {message['asset']} was not this instrument: name it as instrument:ID"
             return
-        elif len(busts) >= _BUSTS_IN_SNAPSHOT:
+        elif self._history is None:
+            items = [item for item in message[self._field] if item["seq"] > self._seq]
+            self._note_gap("mmp_triggers", items, message)
+        elif len(busts) >= _ITEMS_IN_SNAPSHOT and self._gaps is None:
             raise HistoryLost(f"too many trades were busted since event {self._seq} to report them all")
         else:
-            missed = self._history(self._seq, message["seq"]) if message["seq"] > self._seq else []
-            items = [{**item, "busted": False} for item in missed]
+            items = [{**item, "busted": False} for item in self._missed(self._history, message["seq"])]
+            if self._field == "fills":
+                self._note_gap("busts", busts, message)
         origin = {"shard": message["shard"]} if "shard" in message else {}
         self._pending.extend(item | origin for item in sorted(items + busts, key=lambda item: item["seq"]))
         self._seq = max(self._seq, message["seq"])
+
+    def _missed(self, history: Callable[[int, int], Items], last: int) -> Items:
+        after = self._seq
+        while after < last:
+            try:
+                return history(after, last)
+            except EventsMissing as error:
+                if self._gaps is None:
+                    raise
+                self._gaps += error.gaps
+                after = error.gaps[-1].last_seq
+        return []
+
+    def _note_gap(self, kind: str, items: Items, snapshot: dict[str, Any]) -> None:
+        """Busts and triggers have no history, so any that are older than a snapshot's items are missing."""
+        first_known = (
+            items[0]["seq"] if len(items) >= _ITEMS_IN_SNAPSHOT else snapshot.get("keptFrom", {}).get("seq", 0)
+        )
+        if self._gaps is not None and first_known > self._seq + 1:
+            self._gaps.append(Gap(kind, self._seq + 1, first_known - 1))
 
     def close(self) -> None:
         self._subscription.close()

@@ -53,7 +53,7 @@ class Subscription:
         self._cluster: str | None = None
         self._hello: dict[str, Any] = {}
         self._socket: websocket.WebSocket | None = None
-        self._gateway = 0
+        self._gateway = gateways._current
         self._permanent_failures = 0
         """How many gateways in a row failed in a way that retrying cannot fix."""
         self._backoff: Backoff | None = None

@@ -22,6 +22,10 @@ class Takeovers:
         self._lock = threading.Lock()
         self.admits(stored)
 
+    def latest(self, cluster: str) -> int:
+        """Returns the id of a cluster's latest takeover, or 0."""
+        return self._ids.get(cluster, 0)
+
     def admits(self, stated: str | None) -> bool:
         """Learns from a response's header, and returns whether its site may be used. An earlier release sends none."""
         if stated is None:
