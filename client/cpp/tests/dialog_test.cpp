@@ -1,46 +1,8 @@
-#include "lossy_exchange.h"
+#include "desk.h"
 
 namespace tallystick::test {
 
 namespace {
-
-struct Desk final : Commands {
-    explicit Desk(const SessionConfig& config = {}) : dialog(config, exchange, told) { reconnect(); }
-
-    Sent sendRaw(const Message& message) override { return dialog.submit(message, ABSENT); }
-    Id sessionId() const override { return dialog.resumePoint().sessionId; }
-    Seq nextClientSeq() const override { return dialog.outbox().endSeq(); }
-    Sent order() { return send(Order::buy(1, 1, 1).limit(1).id(nextClientSeq())); }
-    bool hasEnded(Ending::Cause cause) const { return dialog.ending() != nullptr && dialog.ending()->cause == cause; }
-
-    // What the old connection has taken may still arrive.
-    void reconnect() {
-        exchange.outbound.clear();
-        dialog.onDisconnected("cut");
-        dialog.onConnected(exchange.time.count() << 8, "FIRM");
-    }
-
-    void step(std::size_t requests = 100, std::size_t answers = 1000) {
-        exchange.time += std::chrono::milliseconds(50);
-        dialog.work();
-        for (auto& queue = exchange.inbound; requests-- > 0 && !queue.empty(); queue.erase(queue.begin())) {
-            exchange.receive(viewOf(queue[0]));
-        }
-        for (auto& queue = exchange.outbound; answers-- > 0 && !queue.empty(); queue.erase(queue.begin())) {
-            dialog.onMessage(viewOf(queue[0]));
-        }
-    }
-
-    void settle() {
-        for (int i = 0; i < 50; ++i) {
-            step();
-        }
-    }
-
-    LossyExchange exchange;
-    Recorder told;
-    detail::Dialog dialog;
-};
 
 void tradeThroughLosses(Desk& desk, Dice& dice) {
     for (int steps = 0; desk.nextClientSeq() < 100; ++steps) {
@@ -159,6 +121,15 @@ TEST(shouldKeepAReserveForCancelsAndBundleWhatIsReady) {
     check(desk.massCancel({}).clientSeq == 4 && !desk.massCancel({}));
     desk.dialog.flush();
     check(desk.exchange.inbound.size() == 1 && viewOf(desk.exchange.inbound[0]).as<entry::Bundle>().count() == 4);
+}
+
+TEST(shouldCountEachQuoteSideAgainstTheWindow) {
+    Desk desk;
+    desk.settle();
+    const std::vector<Quote> quotes(MAX_QUOTES, {1, 4, 1, 5, 1});
+    while (desk.massQuote({1, quotes.data(), quotes.size()})) {
+    }
+    check(desk.dialog.outbox().size() == 11);
 }
 
 TEST(shouldReadUnknownValuesAndMissingPartsAsAbsent) {

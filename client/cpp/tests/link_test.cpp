@@ -205,6 +205,16 @@ TEST(shouldSignForNoOldSite) {
     challenge(sites[1], restarted, tag + char{4 * 4});
     check(nextEvent(restarted) == Event::REFUSED && restarted.failure().reason == RejectReason::SITE_RETIRED);
     check(restarted.token() == 0);
+
+    // A restart point's takeover counts only for the point's own cluster.
+    config.takeoverId = 0;
+    for (const std::int64_t clusterId : {0, 9, 8}) {
+        detail::GatewayLink stored(config, anyKey(), "FIRM");
+        stored.requireTakeoverOf(clusterId, 5);
+        challenge(sites[0], stored, "");
+        sites[0].say(Encoded<control::Connected>().message());
+        check(nextEvent(stored) == (clusterId == 8 ? Event::CONNECTED : Event::LOST));
+    }
 }
 
 TEST(shouldSignOnlyTheChallengeThatItAskedFor) {

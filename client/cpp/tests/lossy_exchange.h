@@ -14,6 +14,8 @@
 #include <org_tallystick_codecs_entry/SequenceFill.h>
 #include <org_tallystick_codecs_entry/Terminate.h>
 
+#include <utility>
+
 #include "dialog.h"
 #include "recorder.h"
 
@@ -66,17 +68,22 @@ struct LossyExchange final : detail::Wire {
     }
 
     void onEstablish(const entry::Establish& request) {
+        if (request.attachId() != attachId || request.token() == endedToken) {
+            return;
+        }
         token = request.token();
+        cancelsAtTerminate = request.cancelOnDisconnect() == CancelOnDisconnect::BOTH && request.cancelWindowNs() == 0;
         gapEnd = 0;
         Encoded<entry::EstablishmentAck> out;
         out.attachId(request.attachId()).nextClientSeq(expected).oldestReportSeq(oldest()).maxBundleCount(64);
-        answer(out.message(3));
+        out.nextReportSeq(nextReport());
+        answer(out.message(ackVersion));
         retransmit(request.nextReportSeq());
     }
 
     void onAttached(const Message& message) {
         if (std::memcmp(message.data() + HEADER_BYTES, &token, sizeof token) != 0) {
-            reject(isFinished ? RejectReason::NOT_ATTACHED : RejectReason::BAD_TOKEN);
+            reject(token == 0 && endedToken != 0 ? RejectReason::NOT_ATTACHED : RejectReason::BAD_TOKEN);
         } else if (message.is<entry::Sequence>()) {
             if (message.as<entry::Sequence>().nextSeq() > expected) {
                 notApplied();
@@ -93,8 +100,8 @@ struct LossyExchange final : detail::Wire {
         } else if (message.is<entry::RetransmitRequest>()) {
             retransmit(message.as<entry::RetransmitRequest>().fromReportSeq());
         } else if (message.is<entry::Terminate>()) {
-            token = 0;
-            isFinished = true;
+            endedToken = std::exchange(token, 0);
+            cancelledBelow = cancelsAtTerminate ? expected : cancelledBelow;
             answer(message);
         } else {
             onCommand(message);
@@ -145,15 +152,24 @@ struct LossyExchange final : detail::Wire {
         }
     }
 
-    /// Every fifth has a template of the future.
     void report(Seq seq) {
+        std::string bytes = reportOf(seq);
+        answer(viewOf(bytes));
+    }
+
+    /// Every fifth has a template of the future.
+    std::string reportOf(Seq seq) const {
         Encoded<entry::BusinessMessageReject> out;
         out.header().sessionId(sessionId).reportSeq(seq).clientSeq(applied[static_cast<std::size_t>(seq - 1)]);
+        out.header().logPosition(seq * 32).transactTime(seq + (seq < divergesAt ? 1000 : 2000));
         if (seq % 5 == 0) {
             entry::MessageHeader(out.buffer(), HEADER_BYTES).templateId(9999);
         }
-        answer(out.message());
+        return bytesOf(out.message());
     }
+
+    /// Adds reports that no command has caused, as fills do, and sends none of them.
+    void fillUnseen(std::size_t count) { applied.insert(applied.end(), count, ABSENT); }
 
     Seq nextReport() const { return static_cast<Seq>(applied.size()) + 1; }
     Seq oldest() const { return std::max<Seq>(1, nextReport() - ring); }
@@ -173,7 +189,41 @@ struct LossyExchange final : detail::Wire {
     std::int64_t attachId = 0;
     std::int64_t token = 0;
     int unsupportedTemplate = 0;
-    bool isFinished = false;
+    std::int64_t endedToken = 0;
+    detail::Site site{9, 0};
+    std::uint16_t ackVersion = 4;
+    /// Reports from this number on have other times, as in another history.
+    Seq divergesAt = INT64_MAX;
+    /// The first report that a feed process covers.
+    Seq historyFrom = 1;
+    /// Cancel-on-disconnect has ended the orders with a lower clientSeq.
+    Seq cancelledBelow = 0;
+    bool cancelsAtTerminate = false;
+};
+
+/// A feed process that answers every second poll. Its history lacks the kind of every fifth report.
+struct SlowHistory final : detail::History {
+    explicit SlowHistory(const LossyExchange& source) : exchange(source) {}
+
+    Seq poll(const detail::Gap& gap) override {
+        found = std::max(gap.from, exchange.historyFrom);
+        found = std::min(found + (found % 5 == 0 ? 1 : 0), gap.to);
+        return ++polls % 2 == 0 ? found : NOT_YET;
+    }
+
+    Seq coveredFrom() const override { return exchange.historyFrom; }
+
+    Message take() override {
+        bytes = exchange.reportOf(found);
+        return viewOf(bytes);
+    }
+
+    void close() override {}
+
+    const LossyExchange& exchange;
+    std::string bytes;
+    Seq found = 0;
+    int polls = 0;
 };
 
 }  // namespace tallystick::test
