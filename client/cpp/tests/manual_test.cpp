@@ -9,6 +9,7 @@
 #include "check.h"
 
 // The snippets of docs/clients/cpp.md that the example lacks. They are compiled, and never run.
+// NOLINTBEGIN(bugprone-exception-escape,readability-braces-around-statements)
 namespace manual {
 
 // clang-format off
@@ -65,6 +66,7 @@ void copyReports() {
 }
 
 }  // namespace manual
+// NOLINTEND(bugprone-exception-escape,readability-braces-around-statements)
 
 namespace tallystick::test {
 

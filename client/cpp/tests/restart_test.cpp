@@ -74,6 +74,13 @@ void stepThroughFailures(Desk& desk, Dice& dice) {
     }
 }
 
+void checkLosses(const Recorder& told, Seq historyFrom) {
+    check(historyFrom > 1 || told.doubtedBelow == 0);
+    for (const Seq seq : told.harmless) {
+        check(seq % 5 == 0 && seq >= historyFrom);
+    }
+}
+
 }  // namespace
 
 TEST(shouldDeliverWhatEachCrashMissedBeforeTakingCommands) {
@@ -104,10 +111,7 @@ TEST(shouldDeliverWhatEachCrashMissedBeforeTakingCommands) {
             }
             point = RestartPoint::parse(desk.dialog.restartPoint()->toString());
             check(point.nextReportSeq == desk.told.nextReport);
-            check(exchange.historyFrom > 1 || desk.told.doubtedBelow == 0);
-            for (const Seq seq : desk.told.harmless) {
-                check(seq % 5 == 0 && seq >= exchange.historyFrom);
-            }
+            checkLosses(desk.told, exchange.historyFrom);
             exchange = desk.exchange;
         }
     });
