@@ -403,7 +403,7 @@ final class SessionDialog {
                 SessionIdentity.of(response, connection.clusterId(), generation()), response.nextReportSeq())) {
             return;
         }
-        mustCancelLeftovers &= response.nextClientSeq() > 1 && !delivery.isRejectionDue();
+        mustCancelLeftovers &= !delivery.isRejectionDue();
         if (!mustCancelLeftovers) {
             reports.beginAt(response.nextReportSeq());
         }
@@ -427,12 +427,15 @@ final class SessionDialog {
         if (state != State.ESTABLISHING || ack.attachId() != attachId) {
             return;
         }
-        if (mustCancelLeftovers) {
+        if (mustCancelLeftovers && ack.nextClientSeq() > 1) {
             state = State.CANCELLING;
             connection.onEstablished(this);
             askSoon();
             return;
         }
+        // A session that has never taken a command has no orders, and no reports.
+        mustCancelLeftovers = false;
+        reports.beginAt(ack.nextReportSeq());
         boolean isBack = isConnectionLost;
         if (hasBeenEstablished) {
             unacknowledged.acknowledgeBelow(ack.nextClientSeq());
