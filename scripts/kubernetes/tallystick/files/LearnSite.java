@@ -25,12 +25,16 @@ import javax.net.ssl.TrustManagerFactory;
 final class LearnSite {
     private static final Pattern ZONE = Pattern.compile("\"topology\\.kubernetes\\.io/zone\"\\s*:\\s*\"([\\w.-]+)\"");
 
+    /** Kubernetes gives the API's IPv6 address without the brackets that a URL needs. */
+    private static final Pattern BARE_IPV6 = Pattern.compile("(?<=//)[\\p{XDigit}.]*:[\\p{XDigit}.:]*(?=:\\d+/)");
+
     private LearnSite() {}
 
     public static void main(String[] arguments) throws IOException, GeneralSecurityException, InterruptedException {
         Path account = Path.of(arguments[1]);
         String token = Files.readString(account.resolve("token")).strip();
-        HttpRequest request = HttpRequest.newBuilder(URI.create(arguments[0]))
+        URI machine = URI.create(BARE_IPV6.matcher(arguments[0]).replaceFirst("[$0]"));
+        HttpRequest request = HttpRequest.newBuilder(machine)
                 .header("Authorization", "Bearer " + token)
                 .timeout(Duration.ofSeconds(30))
                 .build();
@@ -40,7 +44,7 @@ final class LearnSite {
                 .send(request, HttpResponse.BodyHandlers.ofString());
         Matcher zone = ZONE.matcher(response.body());
         if (!zone.find()) {
-            throw new IOException(arguments[0] + " names no zone: " + response.statusCode() + " " + response.body());
+            throw new IOException(machine + " names no zone: " + response.statusCode() + " " + response.body());
         }
         String settings = Files.readString(Path.of(arguments[2]));
         Files.writeString(Path.of(arguments[3]), settings + "\nsite=" + zone.group(1) + "\n");
