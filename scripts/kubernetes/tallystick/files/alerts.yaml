@@ -141,6 +141,15 @@ groups:
         annotations: {summary: "All nodes know newer rules than are in force. See tally cluster upgrade."}
   - name: tallystick-resources
     rules:
+      - alert: TallystickCertificateChainExpires
+        expr: |-
+          (tallystick_gateway_chain_expiry_timestamp_seconds < tallystick_gateway_certificate_expiry_timestamp_seconds
+          or tallystick_binary_chain_expiry_timestamp_seconds < tallystick_binary_certificate_expiry_timestamp_seconds
+          or tallystick_fix_chain_expiry_timestamp_seconds < tallystick_fix_certificate_expiry_timestamp_seconds)
+          - time() < 14 * 86400
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "An issuer in a gateway's chain has expired, or does within 14 days. Replace it, or remove it if no client needs it."}
       - alert: TallystickDiskLow
         expr: tallystick_disk_free_bytes < tallystick_disk_warning_bytes
         for: 1m

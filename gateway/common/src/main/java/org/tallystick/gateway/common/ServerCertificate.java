@@ -55,31 +55,68 @@ public final class ServerCertificate {
 
     private volatile Loaded served;
 
-    private record Loaded(SSLContext context, X509Certificate leaf, List<X509Certificate> chain) {
-        X509Certificate firstToExpire() {
-            return chain.stream()
-                    .min(Comparator.comparing(X509Certificate::getNotAfter))
-                    .orElse(leaf);
+    /**
+     * Only the server's own certificates, one for each key, decide validity. A chain may hold spare certificates that a
+     * client does not use (RFC 8446, 4.4.2), and the server cannot know which.
+     */
+    private record Loaded(SSLContext context, X509Certificate leaf, List<List<X509Certificate>> chains) {
+        Stream<X509Certificate> own() {
+            return chains.stream().map(chain -> chain.get(0));
+        }
+
+        Stream<X509Certificate> issuers() {
+            return chains.stream().flatMap(chain -> chain.stream().skip(1)).distinct();
         }
 
         Instant expiry() {
-            return firstToExpire().getNotAfter().toInstant();
+            return firstExpiry(own());
         }
 
-        String nameOf(X509Certificate one) {
-            return one.equals(leaf) ? "the certificate" : "the chain's certificate " + one.getSubjectX500Principal();
+        Instant chainExpiry() {
+            return firstExpiry(chains.stream().flatMap(List::stream));
+        }
+
+        private Instant firstExpiry(Stream<X509Certificate> certificates) {
+            return certificates
+                    .map(X509Certificate::getNotAfter)
+                    .min(Comparator.naturalOrder())
+                    .orElseGet(leaf::getNotAfter)
+                    .toInstant();
         }
 
         String whyInvalid(Instant now) {
-            if (now.isAfter(expiry())) {
-                return nameOf(firstToExpire()) + " expired at " + expiry();
-            }
-            return chain.stream()
-                    .filter(each -> now.isBefore(each.getNotBefore().toInstant()))
-                    .map(each -> nameOf(each) + " is not valid before "
-                            + each.getNotBefore().toInstant())
+            return own().map(each -> dateProblem(each, now))
+                    .filter(Objects::nonNull)
                     .findFirst()
                     .orElse(null);
+        }
+
+        Stream<String> warnings(Instant now) {
+            return Stream.concat(
+                    own().map(each -> nearExpiry(each, now)), issuers().map(each -> {
+                        String problem = dateProblem(each, now);
+                        return problem == null ? nearExpiry(each, now) : problem + ", so clients that need it fail";
+                    }));
+        }
+
+        private String dateProblem(X509Certificate one, Instant now) {
+            Instant begin = one.getNotBefore().toInstant();
+            Instant end = one.getNotAfter().toInstant();
+            if (now.isAfter(end)) {
+                return nameOf(one) + " expired at " + end;
+            }
+            return now.isBefore(begin) ? nameOf(one) + " is not valid before " + begin : null;
+        }
+
+        private String nearExpiry(X509Certificate one, Instant now) {
+            Instant end = one.getNotAfter().toInstant();
+            return now.isAfter(end) || now.plus(WARNING_TIME).isBefore(end)
+                    ? null
+                    : nameOf(one) + " expires at " + end + ", within " + WARNING_TIME.toDays() + " days";
+        }
+
+        private String nameOf(X509Certificate one) {
+            return one.equals(leaf) ? "the certificate" : "the chain's certificate " + one.getSubjectX500Principal();
         }
     }
 
@@ -206,11 +243,11 @@ public final class ServerCertificate {
         } catch (IOException ignored) {
             // The warning has it.
         }
-        return joined(obstacle(), warning());
+        return joined(Stream.of(obstacle(), warning()));
     }
 
-    private static String joined(String... notes) {
-        return Stream.of(notes).filter(Objects::nonNull).collect(Collectors.joining("; "));
+    private static String joined(Stream<String> notes) {
+        return notes.filter(Objects::nonNull).collect(Collectors.joining("; "));
     }
 
     /** {@return why verifying clients cannot connect now, or null} */
@@ -219,27 +256,27 @@ public final class ServerCertificate {
         return invalid == null ? null : invalid + ", so clients reject it";
     }
 
-    /** {@return a warning of an expiry within 14 days and of a rejected file, or null} */
+    /** {@return a warning of an expiry within 14 days, of an invalid issuer in the chain, and of a rejected file; or null} */
     public String warning() {
-        Loaded shown = served;
-        Duration left = Duration.between(clock.instant(), shown.expiry());
-        String text = joined(
-                left.isNegative() || left.compareTo(WARNING_TIME) > 0
-                        ? null
-                        : shown.nameOf(shown.firstToExpire()) + " expires at " + shown.expiry() + ", within "
-                                + WARNING_TIME.toDays() + " days",
-                rejection);
+        String text = joined(Stream.concat(served.warnings(clock.instant()), Stream.of(rejection)));
         return text.isEmpty() ? null : text;
     }
 
-    /** Adds the expiry to a gateway's metrics, and returns them. The certificate is null without TLS. */
+    /** Adds the expiry times to a gateway's metrics, and returns the metrics. The certificate is null without TLS. */
     public static Metrics addTo(Metrics metrics, ServerCertificate certificate) {
+        List<ServerCertificate> shown = Stream.ofNullable(certificate).toList();
         return metrics.addEach(
-                "certificate_expiry_timestamp_seconds",
-                "When the first certificate of the served chain expires.",
-                Stream.ofNullable(certificate).toList(),
-                each -> each.served.expiry().getEpochSecond(),
-                each -> List.of());
+                        "certificate_expiry_timestamp_seconds",
+                        "When the server's own certificate expires.",
+                        shown,
+                        each -> each.served.expiry().getEpochSecond(),
+                        each -> List.of())
+                .addEach(
+                        "chain_expiry_timestamp_seconds",
+                        "When the first certificate of the served chain expires.",
+                        shown,
+                        each -> each.served.chainExpiry().getEpochSecond(),
+                        each -> List.of());
     }
 
     public SSLContext context() {

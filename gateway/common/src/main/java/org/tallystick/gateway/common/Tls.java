@@ -44,9 +44,9 @@ public final class Tls {
         throw new IOException(file + " has no encrypted private key with a certificate");
     }
 
-    /** All certificates that clients may be shown. Throws if a key does not belong to its certificate. */
-    static List<X509Certificate> chainsOf(KeyStore store, Path file, String secret) throws IOException {
-        List<X509Certificate> all = new ArrayList<>();
+    /** The chain of each key, which begins with the server's own certificate. Throws if a key does not belong to its certificate. */
+    static List<List<X509Certificate>> chainsOf(KeyStore store, Path file, String secret) throws IOException {
+        List<List<X509Certificate>> all = new ArrayList<>();
         try {
             for (String alias : Collections.list(store.aliases())) {
                 Certificate[] chain = store.getCertificateChain(alias);
@@ -54,7 +54,7 @@ public final class Tls {
                     if (!isPair(key, chain[0])) {
                         throw new IOException("the key in " + file + " does not belong to its certificate");
                     }
-                    Stream.of(chain).map(X509Certificate.class::cast).forEach(all::add);
+                    all.add(Stream.of(chain).map(X509Certificate.class::cast).toList());
                 }
             }
         } catch (GeneralSecurityException e) {

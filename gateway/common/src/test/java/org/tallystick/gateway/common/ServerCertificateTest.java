@@ -48,7 +48,7 @@ final class ServerCertificateTest {
     }
 
     @Test
-    void shouldJudgeTheDatesOfTheWholeChain() throws Exception {
+    void shouldBeReadyByItsOwnDatesAndOnlyWarnOfTheChain() throws Exception {
         ServerCertificate served = serve(future);
         assertHas("the certificate is not valid before", served.obstacle());
         day = 15;
@@ -57,10 +57,34 @@ final class ServerCertificateTest {
         assertHas("the chain's certificate CN=localhost expires", served.warning());
         assertNull(served.obstacle());
         day = 30;
-        assertHas("the chain's certificate CN=localhost expired", served.obstacle());
-        assertHas(
-                "seconds " + current.leaf().getNotAfter().toInstant().getEpochSecond(),
-                ServerCertificate.addTo(new Metrics("fix"), served).text());
+        assertNull(served.obstacle());
+        assertHas("the chain's certificate CN=localhost expired", served.warning());
+        String metrics = ServerCertificate.addTo(new Metrics("fix"), served).text();
+        assertHas("fix_certificate_expiry_timestamp_seconds " + expiryOf(future), metrics);
+        assertHas("fix_chain_expiry_timestamp_seconds " + expiryOf(current), metrics);
+        day = 76;
+        assertHas("the certificate expires", served.warning());
+        day = 90;
+        assertHas("the certificate expired", served.obstacle());
+    }
+
+    private static long expiryOf(TestCertificate certificate) {
+        return certificate.leaf().getNotAfter().toInstant().getEpochSecond();
+    }
+
+    @Test
+    void shouldRenewWithAnExpiredCertificateInTheChain() throws Exception {
+        ServerCertificate served = serve(current);
+        day = 30;
+        future.write(file);
+
+        served.watch(log::add);
+        served.watch(log::add);
+
+        assertEquals(future.leaf(), served.certificate());
+        assertNull(served.obstacle());
+        assertHas("expires at " + future.leaf().getNotAfter().toInstant(), log.get(0));
+        assertHas("the chain's certificate CN=localhost expired", log.get(1));
     }
 
     @Test
