@@ -57,14 +57,14 @@
             <validValue name="REPLACE" description="OrderCancelReplaceRequest that keeps the client order id">4</validValue>
             <validValue name="REDUCE" description="OrderReduceRequest">5</validValue>
         </enum>
-        <set name="RowOptions" encodingType="uint8" description="The first five are for BUY and SELL, which are DAY orders without one of the first three. In rows of version 4, BUY and SELL also have the bits 5 and 6 of OrderFlags">
+        <set name="RowOptions" encodingType="uint8" description="Bits 0 to 4 are for BUY and SELL, which are DAY orders without one of the first three. Bits 5 and 6 have two meanings: mmp and keepOnDisconnect for BUY and SELL, byOrderId and totalQuantity for the other kinds">
             <choice name="goodTillCancel">0</choice>
             <choice name="immediateOrCancel">1</choice>
             <choice name="fillOrKill">2</choice>
             <choice name="postOnly">3</choice>
             <choice name="shortSale">4</choice>
-            <choice name="byOrderId" description="The id is the exchange's order id">5</choice>
-            <choice name="totalQuantity" description="REPLACE only: the quantity means TOTAL, not OPEN">6</choice>
+            <choice name="byOrderId" description="CANCEL, REPLACE and REDUCE: the id is the exchange's order id. BUY and SELL, in rows of version 4: mmp, as in OrderFlags">5</choice>
+            <choice name="totalQuantity" description="REPLACE: the quantity means TOTAL, not OPEN. BUY and SELL, in rows of version 4: keepOnDisconnect, as in OrderFlags">6</choice>
             <choice name="changeRequest" description="The command is an OrderChangeRequest of this kind">7</choice>
         </set>
     </types>

@@ -37,7 +37,7 @@ final class BundlingLog {
             return false;
         }
         bundleConnectionId = connectionId;
-        if (!message.isWhole()) {
+        if (message.needsCopy()) {
             entry.putBytes(0, message.buffer(), message.offset(), HEADER);
             return writeEntry(message.copyRows(rows), message.cost());
         }

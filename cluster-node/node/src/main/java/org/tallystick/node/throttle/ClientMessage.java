@@ -75,7 +75,7 @@ final class ClientMessage {
         templateId = size < BODY
                 ? 0
                 : bytes.getShort(first + HEADER + MessageHeaderDecoder.templateIdEncodingOffset(), LITTLE_ENDIAN);
-        isRows = claimsRows() && rows.read(bytes, first + HEADER, size - HEADER);
+        isRows = claimsRows() && rows.readAsSent(bytes, first + HEADER, size - HEADER);
         firstRow = 0;
         count = isRows ? rows.count() : 1;
         kind = kindOfTemplate();
@@ -85,7 +85,7 @@ final class ClientMessage {
     /** Adds what the bytes do not say: whether its session is attached to its connection, and the rules know rows. */
     void inContext(boolean hasAttachment, boolean takesRows, boolean takesMarkedRows) {
         isAttached = hasAttachment;
-        areRowsKnown = rows.areMarked() ? takesMarkedRows : takesRows;
+        areRowsKnown = rows.hasMarks() ? takesMarkedRows : takesRows;
     }
 
     /** Whether it has the template of rows; they may be damaged. */
@@ -116,8 +116,9 @@ final class ClientMessage {
         count = hasRowCommands() ? kept : count;
     }
 
-    boolean isWhole() {
-        return !isRows || count == rows.count();
+    /** Whether the log needs {@link #copyRows} in place of the bytes: for a part of the rows, or for a lower version. */
+    boolean needsCopy() {
+        return isRows && (count != rows.count() || rows.overstatesVersion());
     }
 
     boolean reachesEnd() {

@@ -11,10 +11,15 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.bundle.internal.BundledRows;
+import org.tallystick.codecs.entry.CommandRowsEncoder.RowsEncoder;
 import org.tallystick.codecs.entry.KillRequestDecoder;
+import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.types.ClockMode;
+import org.tallystick.codecs.types.OrderFlagsEncoder;
 import org.tallystick.testing.Seeded;
 
 /** Rows enter the log as they came, and evade no rate. The figures are those of {@link ThrottleTest}. */
@@ -36,6 +41,44 @@ class ThrottledRowsTest {
         assertEquals(rows, leader.lastEntry);
         assertEquals(200, leader.entries);
         assertEquals(0, leader.link.waiting());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5, 6})
+    void shouldLogPlainRowsOfTheGeneratedVersionAsEveryReleaseAcceptsThem(int rules) {
+        leader.link.tell(senders -> senders.onRules(new Rules(rules)));
+        leader.join(OTHER, OTHER);
+        UnsafeBuffer logged = leader.rowsOf(FLOODER, ORDERS);
+        UnsafeBuffer sent = withGeneratedVersion(logged);
+        repeat(200, () -> leader.offer(FLOODER, sent));
+        assertEquals(logged, leader.lastEntry);
+        assertTrue(leader.link.delayed() > 3_000);
+
+        leader.run(10);
+
+        assertEquals(logged, leader.lastEntry);
+        assertEquals(200 * ORDERS.length(), leader.log.size());
+    }
+
+    @Test
+    void shouldKeepTheVersionOfMarkedRows() {
+        UnsafeBuffer sent = withGeneratedVersion(leader.rowsOf(FLOODER, "oo"));
+        int lastRow = sent.capacity() - RowsEncoder.sbeBlockLength();
+        sent.putByte(lastRow + RowsEncoder.optionsEncodingOffset(), OrderFlagsEncoder.mmp((byte) 0, true));
+
+        leader.offer(FLOODER, sent);
+
+        assertEquals(sent, leader.lastEntry);
+        assertEquals(2, leader.log.size());
+    }
+
+    private static UnsafeBuffer withGeneratedVersion(UnsafeBuffer entry) {
+        UnsafeBuffer copy = new UnsafeBuffer(new byte[entry.capacity()]);
+        copy.putBytes(0, entry, 0, entry.capacity());
+        new MessageHeaderEncoder()
+                .wrap(copy, AeronCluster.SESSION_HEADER_LENGTH)
+                .version(Rules.NEWEST.schemaVersion());
+        return copy;
     }
 
     @Test

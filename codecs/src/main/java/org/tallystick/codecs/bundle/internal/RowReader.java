@@ -8,6 +8,7 @@ import org.agrona.DirectBuffer;
  */
 public final class RowReader extends BundledRows {
     private boolean areFieldsGood;
+    private boolean hasMarks;
 
     /**
      * Reads rows in place of those before.
@@ -16,9 +17,17 @@ public final class RowReader extends BundledRows {
      * @param offset of its SBE header
      * @param length in bytes
      * @return false if it is another message, or damaged: its length and count disagree, or a row has no shape, or a value
-     *     that its kind cannot have. Then there are no rows
+     *     that its kind cannot have, or the version disagrees with the marks. Then there are no rows
      */
     public boolean read(DirectBuffer buffer, int offset, int length) {
+        if (readAsSent(buffer, offset, length) && overstatesVersion()) {
+            count = 0;
+        }
+        return count > 0;
+    }
+
+    /** As {@link #read}, but also accepts rows that {@linkplain #overstatesVersion overstate their version}. */
+    public boolean readAsSent(DirectBuffer buffer, int offset, int length) {
         count = 0;
         int rows = (length - offsetOf(0)) / ROW_LENGTH;
         if (rows < 1 || length > bytes.length || length != offsetOf(rows) || !isRows(buffer, offset, length)) {
@@ -51,7 +60,21 @@ public final class RowReader extends BundledRows {
                     | onesIfZero(quantity) & shape.needsQuantity;
         }
         areFieldsGood = signs >= 0;
-        return surplus == 0 && marks > 0 == areMarked();
+        hasMarks = marks > 0;
+        return surplus == 0 && (areMarked() || !hasMarks);
+    }
+
+    /** {@return whether an order is marked {@code mmp} or {@code keepOnDisconnect}} */
+    public boolean hasMarks() {
+        return hasMarks;
+    }
+
+    /**
+     * {@return whether rows without a mark state {@link #MARKED_VERSION}, as generated encoders do} All rules reject such rows in
+     * the log, so the leader corrects the version first.
+     */
+    public boolean overstatesVersion() {
+        return areMarked() && !hasMarks;
     }
 
     private static long onesIfZero(long value) {

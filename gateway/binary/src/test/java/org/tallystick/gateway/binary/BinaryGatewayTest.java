@@ -47,6 +47,8 @@ import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.trading.MarketSetup;
+import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.bundle.internal.RowWriter;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.feed.EntryChangedDecoder;
 import org.tallystick.codecs.feed.FeedPacketDecoder;
@@ -201,6 +203,26 @@ class BinaryGatewayTest {
         BinaryClient client = connect().send(longerHello(version, trailingLength));
         client.respond(alice, null).await(new ConnectedDecoder());
         assertTrades(client.attach("ALICE", name()));
+    }
+
+    @Test
+    void shouldApplyPlainRowsWithTheVersionOfGeneratedEncoders() throws IOException {
+        BinaryClient trader = trader(gateway);
+        byte[] frame = trader.bid(1, 1, TimeInForce.GTC);
+        int begin = GatewayFrames.HEADER_LENGTH;
+        RowWriter writer = new RowWriter();
+        assertTrue(writer.add(new UnsafeBuffer(frame), begin, frame.length - begin));
+        DirectBuffer rows = writer.asRows();
+        UnsafeBuffer sent = new UnsafeBuffer(new byte[begin + rows.capacity()]);
+        GatewayFrames.putHeader(sent, 0, rows.capacity());
+        sent.putBytes(begin, rows, 0, rows.capacity());
+        new MessageHeaderEncoder().wrap(sent, begin).version(Rules.NEWEST.schemaVersion());
+
+        assertEquals(
+                ExecType.NEW,
+                trader.send(sent.byteArray())
+                        .await(new ExecutionReportDecoder())
+                        .execType());
     }
 
     @Test
