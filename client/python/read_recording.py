@@ -44,6 +44,9 @@ class Schema:
     def __init__(self, path):
         root = ElementTree.parse(path).getroot()
         included = [ElementTree.parse(path.parent / e.get("href")).getroot() for e in root.findall("{*}include")]
+        for field in root.iter("field"):
+            # Only C and C# need the underscore that ends some names.
+            field.set("name", field.get("name").rstrip("_"))
         self.id = int(root.get("id"))
         self.types = {name: ElementTree.Element("type", primitiveType=name) for name in FORMATS}
         self.types.update({t.get("name"): t for types in included + root.findall("types") for t in types})
