@@ -17,6 +17,7 @@
     <sbe.schemas>${project.basedir}/src/main/resources/sbe</sbe.schemas>
     <!-- The messages that got fields with version 1 of their schema. -->
     <sbe.version1.messages>Order(Accepted|Rejected|Replaced|Reduced|Cancelled|Expired|ChangeRejected|CancelReject)|Trade|ExecutionReport</sbe.version1.messages>
+    <sbe.input>${project.build.directory}/schemas</sbe.input>
     <sbe.output>${project.build.directory}/generated-sources/sbe</sbe.output>
     <sbe.cpp.output>${project.build.directory}/cpp</sbe.cpp.output>
     <tallystick.parent>${project.basedir}/..</tallystick.parent>
@@ -92,10 +93,10 @@
                         </linecontainsregexp>
                       </errorfilterchain>
                     </redirector>
-                    <arg file="${sbe.schemas}/gateway.xml"/>
-                    <arg file="${sbe.schemas}/feed.xml"/>
-                    <arg file="${sbe.schemas}/order-entry.xml"/>
-                    <arg file="${sbe.schemas}/events.xml"/>
+                    <arg file="${sbe.input}/gateway.xml"/>
+                    <arg file="${sbe.input}/feed.xml"/>
+                    <arg file="${sbe.input}/order-entry.xml"/>
+                    <arg file="${sbe.input}/events.xml"/>
                   </java>
                 </presetdef>
                 <!-- The marker is written last, so an interrupted generation is done again. -->
@@ -105,13 +106,20 @@
                   <srcfiles dir="${tallystick.parent}" includes="pom.xml"/>
                 </uptodate>
                 <sequential unless:set="codecs.current">
+                  <!-- Only C and C# need the underscore that ends some field names. -->
+                  <copy todir="${sbe.input}" overwrite="true" encoding="UTF-8">
+                    <fileset dir="${sbe.schemas}" includes="*.xml"/>
+                    <filterchain>
+                      <replacestring from='_" id=' to='" id='/>
+                    </filterchain>
+                  </copy>
                   <delete dir="${sbe.output}" quiet="true"/>
                   <mkdir dir="${sbe.output}"/>
                   <sbe-tool>
                     <sysproperty key="sbe.output.dir" value="${sbe.output}"/>
                     <sysproperty key="sbe.target.language" value="Java"/>
                     <sysproperty key="sbe.java.generate.interfaces" value="true"/>
-                    <arg file="${sbe.schemas}/snapshot.xml"/>
+                    <arg file="${sbe.input}/snapshot.xml"/>
                   </sbe-tool>
                   <delete dir="${sbe.cpp.output}" quiet="true"/>
                   <sbe-tool>

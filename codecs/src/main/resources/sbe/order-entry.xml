@@ -2,6 +2,8 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
                    package="org.tallystick.codecs.entry" id="710" version="4" semanticVersion="0.5"
                    description="Order entry: what clients send and receive" byteOrder="littleEndian">
+    <!-- A field's name ends in an underscore if generated C or C# would not compile without it. All other languages and the tools drop the underscore:
+         see "Generating codecs" in docs/reference/protocol.md. -->
     <xi:include href="common-types.xml"/>
     <types>
         <composite name="messageHeader" description="Standard SBE header in front of every message">
@@ -374,7 +376,7 @@
         </group>
     </sbe:message>
     <sbe:message name="RequestNumber" id="37" sinceVersion="2" description="Never sent alone: it follows a sequenced message in the same transport message, and names the request of a gateway's client that caused it">
-        <field name="requestNumber" id="45" type="Count" description="The session keeps the last (FIX 45)"/>
+        <field name="requestNumber_" id="45" type="Count" description="The session keeps the last (FIX 45)"/>
         <field name="requestKind" id="372" type="uint8" description="Any value (compare FIX 372)"/>
         <field name="requestText" id="5201" type="ClOrdText" description="Any bytes"/>
     </sbe:message>
@@ -482,7 +484,7 @@
             <field name="options" id="6205" type="RowOptions"/>
             <field name="rowInstrumentId" id="6206" type="uint16"/>
             <field name="accountId" id="1" type="Id"/>
-            <field name="id" id="6207" type="int64" description="The client order id of a new order, or the id of the order to change"/>
+            <field name="id_" id="6207" type="int64" description="The client order id of a new order, or the id of the order to change"/>
             <field name="price" id="44" type="OptionalPrice" description="Absent for CANCEL and REDUCE"/>
             <field name="quantity" id="6208" type="OptionalQuantity" description="Absent for CANCEL"/>
         </group>

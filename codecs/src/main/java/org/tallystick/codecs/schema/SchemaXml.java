@@ -206,7 +206,13 @@ final class SchemaXml {
 
     private WireField field(Element field, int offset) {
         String typeName = field.getAttribute(field.hasAttribute("type") ? "type" : "primitiveType");
-        return field(field.getAttribute(NAME), typeName, field, offset);
+        return field(nameOf(field), typeName, field, offset);
+    }
+
+    /** A field's name without the final underscore that only C and C# need. */
+    private static String nameOf(Element field) {
+        String name = field.getAttribute(NAME);
+        return name.endsWith("_") ? name.substring(0, name.length() - 1) : name;
     }
 
     private WireField field(String name, String typeName, Element field, int offset) {
@@ -255,10 +261,10 @@ final class SchemaXml {
         Map<String, Integer> versions = new HashMap<>();
         for (Element field : children(message)) {
             int since = Math.max(since(message), since(field));
-            versions.put(field.getAttribute(NAME), since);
+            versions.put(nameOf(field), since);
             for (Element part : children(field)) {
                 if (since(part) > since) {
-                    versions.putIfAbsent(part.getAttribute(NAME), since(part));
+                    versions.putIfAbsent(nameOf(part), since(part));
                 }
             }
         }

@@ -44,7 +44,7 @@ final class GoClient {
                 IoUtil.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         Path tool = agrona.resolveSibling(
                 "../../../../uk/co/real-logic/sbe-tool/%1$s/sbe-tool-%1$s.jar".formatted(version));
-        return commands.replaceAll("(?m)^(mvn |sbe (?!.*Golang)).*", "")
+        return commands.replaceAll("(?m)^(mvn |sbe (?!.*/go$)).*", "")
                 .replace(jar, "'" + tool + ":" + agrona + "' -XX:TieredStopAtLevel=1");
     }
 
