@@ -238,22 +238,16 @@ tests:
         exp_samples:
           - {labels: '{alertname="TallystickFixCertificateExpires"}', value: 1}
 
-  - name: expired certificates in the chains of valid ones only cause a warning
+  - name: an expired certificate in the chain of a valid one only causes a warning
     interval: 30s
     input_series:
-      - {series: 'tallystick_binary_certificate_expiry_timestamp_seconds{instance="a"}', values: 7000000x40}
-      - {series: 'tallystick_binary_chain_expiry_timestamp_seconds{instance="a"}', values: 60x40}
-      - {series: 'tallystick_fix_certificate_expiry_timestamp_seconds{instance="b"}', values: 7000000x40}
-      - {series: 'tallystick_fix_chain_expiry_timestamp_seconds{instance="b"}', values: 60x40}
-      - {series: 'tallystick_gateway_certificate_expiry_timestamp_seconds{instance="c"}', values: 7000000x40}
-      - {series: 'tallystick_gateway_chain_expiry_timestamp_seconds{instance="c"}', values: 1000000x40}
-      - {series: 'tallystick_gateway_certificate_expiry_timestamp_seconds{instance="d"}', values: 7000000x40}
-      - {series: 'tallystick_gateway_chain_expiry_timestamp_seconds{instance="d"}', values: 6000000x40}
+      - {series: 'tallystick_binary_own_certificate_expiry_timestamp_seconds', values: 7000000x40}
+      - {series: 'tallystick_binary_certificate_expiry_timestamp_seconds', values: 60x40}
     promql_expr_test:
       - expr: *firing
         eval_time: 19m
         exp_samples:
-          - {labels: '{alertname="TallystickCertificateChainExpires"}', value: 3}
+          - {labels: '{alertname="TallystickBinaryCertificateExpires"}', value: 1}
 
   - name: binary gateways fill up, lose the leader, and keep old certificates
     interval: 30s

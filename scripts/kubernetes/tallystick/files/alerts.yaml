@@ -141,15 +141,6 @@ groups:
         annotations: {summary: "All nodes know newer rules than are in force. See tally cluster upgrade."}
   - name: tallystick-resources
     rules:
-      - alert: TallystickCertificateChainExpires
-        expr: |-
-          (tallystick_gateway_chain_expiry_timestamp_seconds < tallystick_gateway_certificate_expiry_timestamp_seconds
-          or tallystick_binary_chain_expiry_timestamp_seconds < tallystick_binary_certificate_expiry_timestamp_seconds
-          or tallystick_fix_chain_expiry_timestamp_seconds < tallystick_fix_certificate_expiry_timestamp_seconds)
-          - time() < 14 * 86400
-        for: 10m
-        labels: {severity: warning}
-        annotations: {summary: "An issuer in a gateway's chain has expired, or does within 14 days. Replace it, or remove it if no client needs it."}
       - alert: TallystickDiskLow
         expr: tallystick_disk_free_bytes < tallystick_disk_warning_bytes
         for: 1m
@@ -444,12 +435,14 @@ groups:
   - name: tallystick-binary
     rules:
       - alert: TallystickBinaryCertificateExpires
-        expr: tallystick_binary_certificate_expiry_timestamp_seconds - time() < 14 * 86400 >= 2 * 86400
+        expr: |-
+          tallystick_binary_certificate_expiry_timestamp_seconds - time() < 14 * 86400 unless
+          (tallystick_binary_own_certificate_expiry_timestamp_seconds or tallystick_binary_certificate_expiry_timestamp_seconds) - time() < 2 * 86400
         for: 10m
         labels: {severity: warning}
-        annotations: {summary: "The binary gateway's certificate expires in {{ $value | humanizeDuration }}. Replace its key store."}
+        annotations: {summary: "A certificate in the binary gateway's chain has expired, or does within 14 days. Replace its key store."}
       - alert: TallystickBinaryCertificateEnds
-        expr: tallystick_binary_certificate_expiry_timestamp_seconds - time() < 2 * 86400
+        expr: (tallystick_binary_own_certificate_expiry_timestamp_seconds or tallystick_binary_certificate_expiry_timestamp_seconds) - time() < 2 * 86400
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "The binary gateway's certificate has expired, or does within two days. Then no client can connect."}

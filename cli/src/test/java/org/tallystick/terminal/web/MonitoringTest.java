@@ -189,11 +189,7 @@ final class MonitoringTest {
         for (String name : List.of("gateway", "fix", "binary", "feed", "seal", "backup")) {
             // Only the binary gateway has TLS.
             assertEquals(
-                    name.matches("fix|gateway")
-                            ? Set.of(
-                                    name + "_certificate_expiry_timestamp_seconds",
-                                    name + "_chain_expiry_timestamp_seconds")
-                            : Set.of(),
+                    name.matches("fix|gateway") ? Set.of(name + "_certificate_expiry_timestamp_seconds") : Set.of(),
                     MonitoringFiles.missingFrom(page(name), "(" + name + "|process)_.*"));
         }
         assertEquals(Set.of(), MonitoringFiles.missingFrom(page("log"), "export_.*"));

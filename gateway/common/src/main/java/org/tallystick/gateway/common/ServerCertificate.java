@@ -266,13 +266,13 @@ public final class ServerCertificate {
     public static Metrics addTo(Metrics metrics, ServerCertificate certificate) {
         List<ServerCertificate> shown = Stream.ofNullable(certificate).toList();
         return metrics.addEach(
-                        "certificate_expiry_timestamp_seconds",
+                        "own_certificate_expiry_timestamp_seconds",
                         "When the server's own certificate expires.",
                         shown,
                         each -> each.served.expiry().getEpochSecond(),
                         each -> List.of())
                 .addEach(
-                        "chain_expiry_timestamp_seconds",
+                        "certificate_expiry_timestamp_seconds",
                         "When the first certificate of the served chain expires.",
                         shown,
                         each -> each.served.chainExpiry().getEpochSecond(),

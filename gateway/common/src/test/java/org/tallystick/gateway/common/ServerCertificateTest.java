@@ -60,8 +60,8 @@ final class ServerCertificateTest {
         assertNull(served.obstacle());
         assertHas("the chain's certificate CN=localhost expired", served.warning());
         String metrics = ServerCertificate.addTo(new Metrics("fix"), served).text();
-        assertHas("fix_certificate_expiry_timestamp_seconds " + expiryOf(future), metrics);
-        assertHas("fix_chain_expiry_timestamp_seconds " + expiryOf(current), metrics);
+        assertHas("fix_own_certificate_expiry_timestamp_seconds " + expiryOf(future), metrics);
+        assertHas("fix_certificate_expiry_timestamp_seconds " + expiryOf(current), metrics);
         day = 76;
         assertHas("the certificate expires", served.warning());
         day = 90;
