@@ -1,19 +1,13 @@
 package org.tallystick.gateway.fix;
 
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.tallystick.gateway.fix.RawFixClient.check;
 import static org.tallystick.gateway.fix.RawFixClient.field;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -26,26 +20,13 @@ import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.client.trading.Trader;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.gateway.common.TokenStore;
-import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixDictionary;
-import org.tallystick.gateway.fix.message.FixFields;
 import org.tallystick.node.Durability;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.Polling;
-import quickfix.ApplicationAdapter;
-import quickfix.ConfigError;
-import quickfix.DefaultMessageFactory;
 import quickfix.InvalidMessage;
-import quickfix.MemoryStoreFactory;
-import quickfix.Message;
-import quickfix.SLF4JLogFactory;
-import quickfix.Session;
-import quickfix.SessionID;
-import quickfix.SessionSettings;
-import quickfix.SocketInitiator;
-import quickfix.field.MsgType;
 
 /** A QuickFIX/J client with the published dictionary quotes 20 instruments, and is swept while leaders are killed. */
 @Tag("process")
@@ -79,16 +60,18 @@ class MakerSweepTest {
             }
             Path tokens = folder.resolve("tokens");
             String token = FixFixture.token(new TokenStore(tokens), "MAKER");
+            Path dictionary = Files.writeString(folder.resolve("dictionary.xml"), FixDictionary.xml());
             int port = TestPorts.free();
             try (FixGateway gateway = FixGateway.launch(FixConfig.of(
                             exchange, FixFixture.OPERATOR, tokens, port, folder.resolve("fix.log"), line -> {}));
-                    Maker maker = new Maker(gateway, token, folder)) {
+                    QuickFixClient maker =
+                            new QuickFixClient(gateway, "MAKER", token, dictionary.toString(), "35006=Y")) {
                 sweepThroughKills(cluster, exchange, maker);
             }
         }
     }
 
-    private static void sweepThroughKills(LocalCluster cluster, RemoteExchange exchange, Maker maker)
+    private static void sweepThroughKills(LocalCluster cluster, RemoteExchange exchange, QuickFixClient maker)
             throws InterruptedException, InvalidMessage {
         maker.send("MM", "35011=set|6901=25|6903=3600000").expect("35=MR");
         maker.send("i", QUOTES).expect("35=b|297=0|35010=40");
@@ -125,72 +108,6 @@ class MakerSweepTest {
             taker.together(() -> symbols.forEach(symbol -> orders.add(
                     taker.execute(taker.order(symbol).buy(10).limit(1100).immediateOrCancel()))));
             orders.forEach(taker::await);
-        }
-    }
-
-    private static final class Maker extends ApplicationAdapter implements AutoCloseable {
-        private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
-        private final SocketInitiator initiator;
-        private final Session session;
-
-        Maker(FixGateway gateway, String token, Path folder) throws ConfigError, IOException {
-            String text = """
-                    [SESSION]
-                    ConnectionType=initiator
-                    BeginString=FIX.4.4
-                    SenderCompID=MAKER
-                    TargetCompID=TALLYSTICK
-                    LogonTag=554=%s
-                    LogonTag1=35006=Y
-                    SocketConnectHost=127.0.0.1
-                    SocketConnectPort=%d
-                    DataDictionary=%s
-                    NonStopSession=Y
-                    HeartBtInt=30
-                    ReconnectInterval=1
-                    """.formatted(
-                            token,
-                            gateway.address().getPort(),
-                            Files.writeString(folder.resolve("dictionary.xml"), FixDictionary.xml()));
-            SessionSettings settings =
-                    new SessionSettings(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
-            initiator = new SocketInitiator(
-                    this,
-                    new MemoryStoreFactory(),
-                    settings,
-                    new SLF4JLogFactory(settings),
-                    new DefaultMessageFactory());
-            initiator.start();
-            session = initiator.getManagedSessions().get(0);
-            Polling.await(session::isLoggedOn);
-        }
-
-        Maker send(String type, String body) throws InvalidMessage {
-            String text = RawFixClient.frame("35=" + type + "|" + body).replace('|', FixBody.SOH);
-            session.send(new Message(text, session.getDataDictionary()));
-            return this;
-        }
-
-        String expect(String fields) throws InterruptedException {
-            return check(fields, received.poll(Polling.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
-        }
-
-        @Override
-        public void fromApp(Message message, SessionID id) {
-            received.add(message.toString().replace(FixBody.SOH, '|'));
-        }
-
-        /** Its Reject of a message fails the next expectation. */
-        @Override
-        public void toAdmin(Message message, SessionID id) {
-            if (MsgType.REJECT.equals(FixFields.typeOf(message))) {
-                fromApp(message, id);
-            }
-        }
-
-        @Override
-        public void close() {
-            initiator.stop(true);
         }
     }
 }

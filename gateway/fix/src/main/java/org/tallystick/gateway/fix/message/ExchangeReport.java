@@ -53,6 +53,13 @@ public final class ExchangeReport implements Outgoing {
     /** Of a {@code MassQuoteReport}: what the gateway has left out of the command; null for nothing. */
     RejectedSides rejectedSides;
 
+    /** Of the report of a quote's side: the quote, if it was known when the report came. */
+    QuoteIds.Quote quote;
+
+    /** Of a {@code MassQuoteReport}: the text of its {@link QuoteEntries}. */
+    private String entriesText = "";
+
+    private int entriesBytes;
     private ReportLabels labels;
     private FillSum fills;
     private FixRoute requestRoute;
@@ -251,6 +258,17 @@ public final class ExchangeReport implements Outgoing {
         orderRoute = ofOrder;
     }
 
+    /** Of a {@code MassQuoteReport}: the entries of its request; none if the ring has dropped their notes. */
+    QuoteEntries quoteEntries() {
+        return QuoteEntries.parse(entriesText);
+    }
+
+    /** An earlier report counts the memory of a shared text. */
+    void quoteEntries(String text, boolean isShared) {
+        entriesText = text;
+        entriesBytes = isShared ? 0 : text.length();
+    }
+
     public int templateId() {
         return templateId;
     }
@@ -267,7 +285,7 @@ public final class ExchangeReport implements Outgoing {
 
     @Override
     public int memoryBytes() {
-        return bytes.capacity() + OVERHEAD_BYTES;
+        return bytes.capacity() + entriesBytes + OVERHEAD_BYTES;
     }
 
     /** Whether it reports an event, as a drop copy would. */
@@ -337,6 +355,11 @@ public final class ExchangeReport implements Outgoing {
     /** The MsgType(35) of the request that caused it; empty where it does not say. */
     String cause() {
         return echoOffset == 0 ? "" : RequestKinds.typeOf(echo().requestKind());
+    }
+
+    /** The QuoteResponseLevel(301) of that request. */
+    ResponseLevel responseLevel() {
+        return echoOffset == 0 ? ResponseLevel.UNSTATED : RequestKinds.levelOf(echo().requestKind());
     }
 
     /** The request that caused it; null where it does not say. */

@@ -105,6 +105,14 @@ public final class FixRejects {
         };
     }
 
+    /** QuoteEntryRejectReason(368). The stock dictionary of QuickFIX/J lacks 99, so 3, "exceeds limit", stands for it. */
+    static int ofQuoteEntry(RejectReason reason) {
+        if (reason == RejectReason.DUPLICATE_ID || reason == RejectReason.DUPLICATE_CL_ORD_ID) {
+            return 6;
+        }
+        return ofQuote(reason) == OTHER ? 3 : ofQuote(reason);
+    }
+
     /** BusinessRejectReason(380). */
     public static int ofMessage(RejectReason reason) {
         return switch (reason) {
@@ -128,7 +136,7 @@ public final class FixRejects {
     }
 
     /**
-     * The gateway's own response. It fits into a note.
+     * The gateway's own response.
      *
      * @param execId for a rejected order; no other report has it
      */
@@ -137,7 +145,8 @@ public final class FixRejects {
 
         String text = refusal.getMessage()
                 .substring(0, Math.min(MAX_TEXT_LENGTH, refusal.getMessage().length()));
-        return of(request, refusal.reason(), text, recent, execId, nowMs);
+        FixBody body = ResponseLevel.of(request).echo(of(request, refusal.reason(), text, recent, execId, nowMs));
+        return refusal.quoteGroups == null ? body : body.add(refusal.quoteGroups);
     }
 
     private static FixBody of(
@@ -282,9 +291,10 @@ public final class FixRejects {
 
     /** The response to a cancel of all quotes that finds none. */
     public static FixBody noQuotes(Message request) {
-        return new FixBody(MsgType.MASS_QUOTE_ACKNOWLEDGEMENT)
-                .add(QuoteID.FIELD, echo(request, QuoteID.FIELD))
-                .add(QuoteStatus.FIELD, QuoteStatus.CANCELED_ALL);
+        return ResponseLevel.of(request)
+                .echo(new FixBody(MsgType.MASS_QUOTE_ACKNOWLEDGEMENT)
+                        .add(QuoteID.FIELD, echo(request, QuoteID.FIELD))
+                        .add(QuoteStatus.FIELD, QuoteStatus.CANCELED_ALL));
     }
 
     /** A MarketDataRequestReject; its MDReqRejReason(281) may be null. */

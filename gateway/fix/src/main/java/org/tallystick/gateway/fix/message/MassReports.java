@@ -54,9 +54,11 @@ final class MassReports {
                 .time(TransactTime.FIELD, report.timeMs());
     }
 
+    /** Null if the request's QuoteResponseLevel(301) asks for no acknowledgement. */
     FixBody quote(ExchangeReport report, String id, boolean sendsMakerTags) {
         MassQuoteReportDecoder quote = report.as(new MassQuoteReportDecoder());
         RejectedSides left = report.rejectedSides;
+        QuoteEntries entries = report.quoteEntries();
         List<String> texts = new ArrayList<>();
         if (left != null && !left.sides().isEmpty()) {
             texts.add(left.sides());
@@ -70,7 +72,15 @@ final class MassReports {
                 code = code == 0 ? FixRejects.ofQuote(side.reason()) : code;
                 texts.add(RejectedSides.describe(
                         reference.security(side.instrumentId()).symbol(), side.side(), side.reason()));
+                QuoteEntries.Entry entry = entries.of(side.instrumentId());
+                if (entry != null) {
+                    entry.reject(side.side(), side.reason());
+                }
             }
+        }
+        ResponseLevel level = report.responseLevel();
+        if (!level.acknowledges(code != 0)) {
+            return null;
         }
         int status = switch (report.cause()) {
             case MsgType.QUOTE_CANCEL -> CANCELED_FOR_SYMBOLS;
@@ -87,12 +97,14 @@ final class MassReports {
                 .add(QuoteRejectReason.FIELD, code == 0 ? null : Integer.toString(code))
                 .add(Account.FIELD, reference.accountName(quote.accountId()))
                 .add(Text.FIELD, String.join(RejectedSides.SEPARATOR, texts));
-        return sendsMakerTags && accepted > 0
-                ? acceptedSides(body.add(FixFields.NO_QUOTE_SIDES, accepted), quote)
-                : body;
+        level.echo(body);
+        if (sendsMakerTags && accepted > 0) {
+            addAcceptedSides(body.add(FixFields.NO_QUOTE_SIDES, accepted), quote);
+        }
+        return body.add(entries.groups(level == ResponseLevel.EACH && MsgType.MASS_QUOTE.equals(report.cause())));
     }
 
-    private FixBody acceptedSides(FixBody body, MassQuoteReportDecoder quote) {
+    private void addAcceptedSides(FixBody body, MassQuoteReportDecoder quote) {
         for (MassQuoteReportDecoder.SidesDecoder side : quote.sbeRewind().sides()) {
             if (side.reason() == RejectReason.NONE) {
                 body.add(OrderID.FIELD, side.orderId())
@@ -103,6 +115,5 @@ final class MassReports {
                         .decimal(MDEntryID.FIELD, side.entryId(), 0);
             }
         }
-        return body;
     }
 }

@@ -237,11 +237,11 @@ public final class OrderCommands {
     }
 
     /** Reads a MassQuote, or a QuoteCancel by symbols. */
-    public QuoteCommand quotes(Message request) {
+    public QuoteCommand quotes(Message request, QuoteNotes notes) {
         if (request.isSetField(QuoteCancelType.FIELD) && FixFields.number(request, QuoteCancelType.FIELD) != 1) {
             throw new RefusedRequestException(RejectReason.UNSUPPORTED, "QuoteCancelType(298) must be 1 or 4");
         }
-        return new QuoteCommand(session, reference, request, account(request));
+        return new QuoteCommand(session, reference, notes, request, account(request));
     }
 
     /**
@@ -251,6 +251,7 @@ public final class OrderCommands {
     public LongSupplier cancelOfQuotes(Message request, Collection<ExchangeReport> sides) {
         String id = FixValues.id(request, QuoteID.FIELD);
         long number = FixFields.number(request.getHeader(), MsgSeqNum.FIELD);
+        int kind = RequestKinds.of(CANCEL_OF_ALL_QUOTES, ResponseLevel.of(request));
         Map<Integer, Set<Integer>> instruments = new TreeMap<>();
         for (ExchangeReport side : sides) {
             instruments
@@ -272,8 +273,7 @@ public final class OrderCommands {
         return () -> {
             long result;
             do {
-                result = session.numbered(
-                        parts.size() == 1 ? number : number - 1, CANCEL_OF_ALL_QUOTES.charAt(0), id, parts.peek());
+                result = session.numbered(parts.size() == 1 ? number : number - 1, kind, id, parts.peek());
                 if (result > 0) {
                     parts.remove();
                 }

@@ -1,10 +1,11 @@
 package org.tallystick.gateway.fix.message;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.order.QuoteBuilder;
@@ -25,7 +26,9 @@ import quickfix.field.NoQuoteEntries;
 import quickfix.field.NoQuoteSets;
 import quickfix.field.OfferPx;
 import quickfix.field.OfferSize;
+import quickfix.field.QuoteEntryID;
 import quickfix.field.QuoteID;
+import quickfix.field.QuoteSetID;
 
 /**
  * The command of a MassQuote, or of a QuoteCancel by symbols. A side that the gateway rejects is left out of it, which cancels
@@ -50,11 +53,13 @@ public final class QuoteCommand {
     /** By instrument, in the order of the message. */
     private final Map<Integer, Quote> quotes = new LinkedHashMap<>();
 
-    private final StringJoiner rejected = new StringJoiner(RejectedSides.SEPARATOR);
+    private final QuoteEntries stated = new QuoteEntries();
+    private final QuoteNotes quoteNotes;
     private RefusedRequestException firstRefusal;
     private boolean hasUnknownInstrument;
-    private List<byte[]> notes = List.of();
-    private int sentNotes;
+
+    /** The notes that are still to be sent; null before the first try. */
+    private Deque<byte[]> notes;
 
     private record SideTags(Side side, int price, int size, int defaultSize) {}
 
@@ -63,10 +68,12 @@ public final class QuoteCommand {
     private record Quote(Level bid, Level offer) {}
 
     /** The instrument is null if the entry names none, and the refusal is null if its tags pass. */
-    private record Entry(Group fields, Tradable security, RefusedRequestException refusal) {}
+    private record Entry(Group fields, Tradable security, RefusedRequestException refusal, QuoteEntries.Entry stated) {}
 
     /** Throws a {@link RefusedRequestException} for a fault outside the entries, or if none leaves anything to do. */
-    QuoteCommand(ExchangeSession session, ListedReference reference, Message request, int accountId) {
+    QuoteCommand(
+            ExchangeSession session, ListedReference reference, QuoteNotes quoteNotes, Message request, int accountId) {
+        this.quoteNotes = quoteNotes;
         this.session = session;
         this.reference = reference;
         this.request = request;
@@ -79,12 +86,11 @@ public final class QuoteCommand {
         List<Entry> entries = entries();
         entries.forEach(entry -> read(entry, entries));
         if (quotes.isEmpty()) {
+            firstRefusal.quoteGroups = stated.groups(false);
             throw firstRefusal;
         }
         if (firstRefusal != null) {
-            notes = new RejectedSides(
-                            FixRejects.ofQuote(firstRefusal.reason()), firstRefusal.getMessage(), rejected.toString())
-                    .toNotes(number);
+            stated.explain(firstRefusal);
         }
     }
 
@@ -93,7 +99,8 @@ public final class QuoteCommand {
         List<Entry> entries = new ArrayList<>();
         List<? extends FieldMap> sets = isCancel ? List.of(request) : request.getGroups(NoQuoteSets.FIELD);
         for (FieldMap set : sets) {
-            set.getGroups(NoQuoteEntries.FIELD).forEach(fields -> entries.add(resolve(set, fields, check)));
+            set.getGroups(NoQuoteEntries.FIELD)
+                    .forEach(fields -> entries.add(resolve(set, fields, entries.size() + 1, check)));
         }
         if (entries.isEmpty() || entries.size() > MessageLimits.MAX_QUOTES) {
             throw new RefusedRequestException(
@@ -102,17 +109,26 @@ public final class QuoteCommand {
         return entries;
     }
 
-    private Entry resolve(FieldMap set, Group fields, TagCheck check) {
+    private Entry resolve(FieldMap set, Group fields, int position, TagCheck check) {
         Tradable security = null;
+        RefusedRequestException fault = null;
         try {
             security = reference.security(fields);
             check.requireQuote(set, fields);
-            return new Entry(fields, security, null);
         } catch (RefusedRequestException refusal) {
             boolean isUnknown = refusal.reason() == RejectReason.UNKNOWN_INSTRUMENT;
             hasUnknownInstrument |= isUnknown;
-            return new Entry(fields, isUnknown ? null : security, refusal);
+            security = isUnknown ? null : security;
+            fault = refusal;
         }
+        // A QuoteCancel has no ids, which the groups of its acknowledgement need.
+        String setId = FixFields.get(set, QuoteSetID.FIELD, "1");
+        String entryId = FixFields.get(fields, QuoteEntryID.FIELD, Integer.toString(position));
+        return new Entry(
+                fields,
+                security,
+                fault,
+                stated.add(setId, entryId, symbolOf(fields), security == null ? 0 : security.id()));
     }
 
     private void read(Entry entry, List<Entry> all) {
@@ -159,14 +175,14 @@ public final class QuoteCommand {
     }
 
     private void reject(Entry entry, RefusedRequestException refusal) {
-        List<SideTags> stated = Stream.of(BID, OFFER)
+        List<SideTags> sides = Stream.of(BID, OFFER)
                 .filter(tags -> entry.fields.isSetField(tags.price) || entry.fields.isSetField(tags.size))
                 .toList();
-        stated.forEach(tags -> reject(entry, tags.side, refusal));
-        if (stated.isEmpty()) {
+        sides.forEach(tags -> reject(entry, tags.side, refusal));
+        if (sides.isEmpty()) {
             reject(entry, null, refusal);
         }
-        int instrumentId = isCancel ? 0 : reference.lastIdOf(symbolOf(entry));
+        int instrumentId = isCancel ? 0 : reference.lastIdOf(symbolOf(entry.fields));
         if (instrumentId > 0) {
             quotes.putIfAbsent(instrumentId, WITHDRAWN);
         }
@@ -174,11 +190,11 @@ public final class QuoteCommand {
 
     private void reject(Entry entry, Side side, RefusedRequestException refusal) {
         firstRefusal = firstRefusal == null ? refusal : firstRefusal;
-        rejected.add(RejectedSides.describe(FixFields.echo(symbolOf(entry)), side, refusal.reason()));
+        entry.stated.reject(side, refusal.reason());
     }
 
-    private static String symbolOf(Entry entry) {
-        return FixFields.get(entry.fields, FixFields.SYMBOL, FixFields.NO_SYMBOL);
+    private static String symbolOf(Group entry) {
+        return FixFields.get(entry, FixFields.SYMBOL, FixFields.NO_SYMBOL);
     }
 
     /** Whether newer reference data might save an entry. */
@@ -188,12 +204,12 @@ public final class QuoteCommand {
 
     /** Returns what the session does. After a negative result, the next call continues. The id may be absent. */
     public long send(long firstId) {
-        while (sentNotes < notes.size()) {
-            long result = session.note(0, false, ExchangeSession.ABSENT, notes.get(sentNotes));
-            if (result < 0) {
-                return result;
-            }
-            sentNotes++;
+        if (notes == null) {
+            notes = isCancel && firstRefusal == null ? new ArrayDeque<>() : quoteNotes.before(session, number, stated);
+        }
+        long result = NoteParts.send(session, notes);
+        if (result < 0) {
+            return result;
         }
         QuoteBuilder builder = null;
         for (Map.Entry<Integer, Quote> each : quotes.entrySet()) {
@@ -207,7 +223,8 @@ public final class QuoteCommand {
         if (isKeptOnDisconnect) {
             builder.keepOnDisconnect();
         }
-        int kind = RequestKinds.of(FixFields.typeOf(request)) | (notes.isEmpty() ? 0 : RequestKinds.AFTER_NOTES);
+        int kind = RequestKinds.of(FixFields.typeOf(request), ResponseLevel.of(request))
+                | (firstRefusal == null ? 0 : RequestKinds.AFTER_NOTES);
         return session.numbered(number, kind, id, builder.account(accountId).id(firstId)::send);
     }
 }

@@ -21,6 +21,7 @@ import quickfix.field.MsgType;
 /** The last report of each order, and the requests of mass cancels, among the reports that a session still keeps. */
 public final class RecentOrders {
     public final BustedFills busts = new BustedFills();
+    public final QuoteIds quotes = new QuoteIds();
 
     private final Map<String, ExchangeReport> byClOrdId = new HashMap<>();
     private final Long2ObjectHashMap<ExchangeReport> byOrderId = new Long2ObjectHashMap<>();

@@ -8,6 +8,9 @@ public final class RefusedRequestException extends RuntimeException {
 
     private final RejectReason reason;
 
+    /** Of a quote whose entries are all rejected: the groups that list them. Else null. */
+    transient FixBody quoteGroups;
+
     public RefusedRequestException(RejectReason reason, String why) {
         super(reason + ": " + why, null, false, false);
         this.reason = reason;

@@ -44,6 +44,7 @@ import org.tallystick.codecs.types.TrailUnit;
 import quickfix.FieldMap;
 import quickfix.field.Account;
 import quickfix.field.AvgPx;
+import quickfix.field.ClOrdLinkID;
 import quickfix.field.CumQty;
 import quickfix.field.CxlRejReason;
 import quickfix.field.Designation;
@@ -67,6 +68,7 @@ import quickfix.field.OrderID;
 import quickfix.field.OrigClOrdID;
 import quickfix.field.PeggedPrice;
 import quickfix.field.PositionEffect;
+import quickfix.field.SecondaryClOrdID;
 import quickfix.field.SecondaryExecID;
 import quickfix.field.Text;
 import quickfix.field.TransactTime;
@@ -105,7 +107,7 @@ public final class ReportWriter {
         this.sendsMakerTags = sendsMakerTags;
     }
 
-    /** Null for a report that FIX has no message for. No request of this gateway causes one. */
+    /** Null for an acknowledgement that QuoteResponseLevel(301) suppresses, and for a report that FIX has no message for. */
     public FixBody write(ExchangeReport report) {
         if (report.subject() != null && !reference.hasDecimals(report) && !report.isRejection()) {
             return withheld(report);
@@ -122,18 +124,21 @@ public final class ReportWriter {
             case MmpReportDecoder.TEMPLATE_ID -> MmpMessages.trigger(report, reference, sendsMakerTags);
             case TradeBustReportDecoder.TEMPLATE_ID -> bust(report);
             case LiquidationReportDecoder.TEMPLATE_ID -> liquidation(report);
-            case BusinessMessageRejectDecoder.TEMPLATE_ID -> {
-                RejectReason reason =
-                        report.as(new BusinessMessageRejectDecoder()).reason();
-                if (echo != null && (reason == RejectReason.SITE_CLOSED || reason == RejectReason.SITE_RETIRED)) {
-                    yield FixRejects.ofSite(report, reason, recent, eventId(report.eventSeq()));
-                }
-                yield echo == null
-                        ? null
-                        : FixRejects.of(cause, echo.requestNumber(), id, reason, FixRejects.text(reason));
-            }
+            case BusinessMessageRejectDecoder.TEMPLATE_ID -> echo == null ? null : businessReject(report, cause, id);
             default -> null;
         };
+    }
+
+    private FixBody businessReject(ExchangeReport report, String cause, String id) {
+        ResponseLevel level = report.responseLevel();
+        if (!level.acknowledges(true)) {
+            return null;
+        }
+        RejectReason reason = report.as(new BusinessMessageRejectDecoder()).reason();
+        return level.echo(
+                reason == RejectReason.SITE_CLOSED || reason == RejectReason.SITE_RETIRED
+                        ? FixRejects.ofSite(report, reason, recent, eventId(report.eventSeq()))
+                        : FixRejects.of(cause, report.echo().requestNumber(), id, reason, FixRejects.text(reason)));
     }
 
     /** Without the decimals, every price and quantity would be a guess. */
@@ -281,7 +286,16 @@ public final class ReportWriter {
                     .add(FixFields.KEEP_ON_DISCONNECT, order.flags().keepOnDisconnect() ? "Y" : null)
                     .decimal(MDEntryID.FIELD, EntryIds.of(order), 0);
         }
+        addQuoteIds(body, report);
         return terms == null ? body : terms(body, order, security);
+    }
+
+    /** An ExecutionReport of FIX 4.4 has no tags for these ids, and its ClOrdID(11) names the side in a cancel. */
+    private FixBody addQuoteIds(FixBody body, ExchangeReport report) {
+        QuoteIds.Quote quote = recent.quotes.of(report);
+        return quote == null
+                ? body
+                : body.add(ClOrdLinkID.FIELD, quote.id()).add(SecondaryClOrdID.FIELD, quote.entryId());
     }
 
     private static String instructions(FixOrderType type, OrderFlagsDecoder flags) {
@@ -496,7 +510,7 @@ public final class ReportWriter {
         ExecutionReportDecoder order = last == null ? null : last.execution();
         BustedFills.Progress progress = last == null ? null : recent.busts.progress(last, report.eventSeq());
         long orderQty = last != null && recent.busts.isEnabled() ? progress.orderQty() : ABSENT;
-        return new FixBody(MsgType.EXECUTION_REPORT)
+        FixBody body = new FixBody(MsgType.EXECUTION_REPORT)
                 .add(OrderID.FIELD, bust.orderId())
                 .add(FixFields.CL_ORD_ID, order == null ? null : RecentOrders.clOrdIdOf(order))
                 .add(ExecID.FIELD, "X" + fill)
@@ -518,5 +532,6 @@ public final class ReportWriter {
                         AvgPx.FIELD,
                         order == null ? "0" : progress.fills().average(progress.cumQty(), security.priceDecimals()))
                 .time(TransactTime.FIELD, report.timeMs());
+        return addQuoteIds(body, report);
     }
 }

@@ -211,7 +211,11 @@ final class FixOutbox {
             FixBody body =
                     message instanceof ExchangeReport report ? details.writer().write(report) : (FixBody) message;
             next = message == null ? Math.min(end, run.firstMessage()) : number + 1;
-            if (body == null) {
+            if (body == null && message != null && !isResend && run.isExact()) {
+                // The exchange has given this report a number, and a gap fill is only for resends.
+                endGap(nowMs);
+                write(new FixBody(MsgType.HEARTBEAT), number, -1, false, nowMs);
+            } else if (body == null) {
                 gapBegin = gapBegin == 0 ? number : gapBegin;
                 gapEnd = next;
             } else {

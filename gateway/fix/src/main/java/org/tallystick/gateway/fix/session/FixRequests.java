@@ -34,9 +34,11 @@ import org.tallystick.gateway.fix.message.ListedReference;
 import org.tallystick.gateway.fix.message.MmpMessages;
 import org.tallystick.gateway.fix.message.OrderCommands;
 import org.tallystick.gateway.fix.message.QuoteCommand;
+import org.tallystick.gateway.fix.message.QuoteNotes;
 import org.tallystick.gateway.fix.message.RecentOrders;
 import org.tallystick.gateway.fix.message.RefusedRequestException;
 import org.tallystick.gateway.fix.message.ReportWriter;
+import org.tallystick.gateway.fix.message.ResponseLevel;
 import org.tallystick.gateway.fix.message.TagCheck;
 import org.tallystick.gateway.fix.reader.ParticipantViews;
 import org.tallystick.gateway.fix.reader.RefundSearch;
@@ -73,6 +75,7 @@ final class FixRequests {
     private final Subscriptions subscriptions;
     private final ListedReference reference;
     private final OrderCommands commands;
+    private final QuoteNotes quoteNotes = new QuoteNotes();
     private final int participantId;
 
     /** The newest event that the session knows of. */
@@ -168,8 +171,20 @@ final class FixRequests {
 
     RequestStep refuse(Message request, RefusedRequestException refusal) {
         services.metrics().count(FixMetrics.Counted.REQUESTS_REFUSED);
-        return new Reply(FixRejects.of(
-                request, refusal, recent, "R" + newId(), services.clock().time()));
+        return reply(
+                request,
+                FixRejects.of(
+                        request,
+                        refusal,
+                        recent,
+                        "R" + newId(),
+                        services.clock().time()),
+                true);
+    }
+
+    /** The exchange learns the number of a request also if its QuoteResponseLevel(301) suppresses the response. */
+    private static RequestStep reply(Message request, FixBody response, boolean isNegative) {
+        return ResponseLevel.of(request).acknowledges(isNegative) ? new Reply(response) : Answers.of(List.of());
     }
 
     /** For a response that the session's next command carries. */
@@ -266,7 +281,7 @@ final class FixRequests {
 
     private RequestStep quotes(Message request) {
         requireCommand(MassQuoteDecoder.TEMPLATE_ID);
-        QuoteCommand quotes = commands.quotes(request);
+        QuoteCommand quotes = commands.quotes(request, quoteNotes);
         RequestStep command = new Command(() -> quotes.send(details.routes().nextClOrdId()));
         return quotes.hasUnknownInstrument() ? new RequestStep.Provisional(command) : command;
     }
@@ -282,7 +297,7 @@ final class FixRequests {
                 0,
                 order -> order.flags().quote(),
                 quotes -> quotes.orders().isEmpty()
-                        ? new Reply(FixRejects.noQuotes(request))
+                        ? reply(request, FixRejects.noQuotes(request), false)
                         : new Command(commands.cancelOfQuotes(request, quotes.orders())));
     }
 
@@ -473,6 +488,7 @@ final class FixRequests {
     }
 
     void onReport(ExchangeReport report) {
+        quoteNotes.follow(report);
         eventSeq = Math.max(eventSeq, report.eventSeq());
         if (report.hasPosition()) {
             reportTimeNs = report.header().transactTime();
@@ -484,6 +500,7 @@ final class FixRequests {
     }
 
     void onReportsLost() {
+        quoteNotes.onReportsLost();
         if (massStatus != null) {
             massStatus.onReportsLost();
         }

@@ -12,7 +12,6 @@ import org.tallystick.gateway.fix.message.FillSums;
 import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.ListedReference;
 import org.tallystick.gateway.fix.message.Outgoing;
-import org.tallystick.gateway.fix.message.RejectedSides;
 import org.tallystick.gateway.fix.message.ReportWriter;
 import org.tallystick.gateway.fix.reader.Subscriptions;
 import org.tallystick.gateway.fix.session.RequestStep.Answers;
@@ -69,7 +68,7 @@ final class FixSession {
     private final ReportRoutes routes;
     private final SessionPeriod period;
     private final FillSums fillSums = new FillSums();
-    private final RejectedSides.Reader rejectedSides = new RejectedSides.Reader();
+    private final QuoteMemos quoteMemos;
     private final StallDetector reporting = new StallDetector(15);
     private final StallDetector writing = new StallDetector(10);
     private final StallDetector pausing = new StallDetector(1);
@@ -125,6 +124,7 @@ final class FixSession {
                 attachment.session::generationAt);
         memos = new MemoCache(attachment.session, services.lists());
         routes = new ReportRoutes(attachment.session, memos, kept.recent, this::tell);
+        quoteMemos = new QuoteMemos(attachment.session, memos, kept.recent.quotes);
         period = new SessionPeriod(services, logon, attachment.session, memos, kept);
         ReportDetails details = new ReportDetails(
                 reports, routes, period, () -> new FillSearch(services, participantId, kept.recent.busts, this::tell));
@@ -145,12 +145,12 @@ final class FixSession {
 
     private void onReport(ExchangeReport report) {
         fillSums.follow(report);
-        rejectedSides.follow(report);
         if (!logon.isDropCopy()) {
             kept.recent.busts.follow(report);
         }
         routes.onReport(report);
         requests.onReport(report);
+        quoteMemos.onReport(report);
         if (services.lists().isCurrent()) {
             services.lists().reference.label(report);
         }
@@ -181,6 +181,7 @@ final class FixSession {
         sequence.onReportsLost();
         memos.onReportsLost();
         routes.onReportsLost();
+        quoteMemos.onReportsLost();
         kept.recent.busts.onReportsLost();
     }
 
@@ -229,7 +230,8 @@ final class FixSession {
             }
         }
         socket.discardInput();
-        return !hasLoggedOn || period.save();
+        // The ids of quotes must not delay a cancel-on-disconnect.
+        return !hasLoggedOn || period.save() && (logon.cancels(isLoggedOut()) || quoteMemos.save());
     }
 
     private int write(long nowNs) {
@@ -275,7 +277,7 @@ final class FixSession {
             return 1;
         }
         StoredNumbers stored = new StoredNumbers(attachment.session, numbers.as(new NoteReportDecoder()), kept.next());
-        if (!period.open(stored.nextIn())) {
+        if (logon.mayTrade() && !quoteMemos.restore() || !period.open(stored.nextIn())) {
             return 0;
         }
         String closed = period.whyClosed();
@@ -357,6 +359,7 @@ final class FixSession {
 
     private int push(long nowNs) {
         period.save();
+        quoteMemos.saveIfDue(nowNs, services.lists().ringBytes());
         if (!isKeepingUp() || !line.takesPush()) {
             return 0;
         }

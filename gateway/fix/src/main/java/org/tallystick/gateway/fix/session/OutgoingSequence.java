@@ -4,6 +4,7 @@ import java.util.List;
 import org.tallystick.codecs.entry.NoteReportDecoder;
 import org.tallystick.gateway.fix.message.ExchangeReport;
 import org.tallystick.gateway.fix.message.FixBody;
+import org.tallystick.gateway.fix.message.NoteParts;
 import org.tallystick.gateway.fix.message.Outgoing;
 import quickfix.FieldException;
 import quickfix.field.BeginSeqNo;
@@ -17,6 +18,7 @@ final class OutgoingSequence {
     private final FixOutbox outbox;
     private final boolean isDropCopy;
 
+    private final NoteParts longReply = new NoteParts(RequestLine.LONG_REPLY);
     private long mark;
 
     /** The first message of this connection; 0 before it has its number. Earlier ones wait for a ResendRequest. */
@@ -53,6 +55,7 @@ final class OutgoingSequence {
 
         kept.firstPosition(isDropCopy ? 0 : ExchangeReport.positionAfter(note.restartEventSeq()));
         mark = note.mark();
+        longReply.onNote(report.text());
         // A drop copy's mark moves with each batch of reports, so the history shows what the batch was.
         boolean isBatch = note.numbers() > 0 && mark != note.previousMark();
         MessageRun run = new MessageRun(
@@ -97,11 +100,16 @@ final class OutgoingSequence {
 
     void onReportsLost() {
         hasLoss = true;
+        longReply.clear();
     }
 
-    private static List<FixBody> textOf(ExchangeReport report, NoteReportDecoder note) {
-        FixBody body = FixBody.ofNote(report.text());
-        return body == null || note.numbers() != 1 ? List.of() : List.of(body);
+    private List<FixBody> textOf(ExchangeReport report, NoteReportDecoder note) {
+        if (note.numbers() != 1) {
+            return List.of();
+        }
+        String text = report.text();
+        FixBody body = FixBody.ofNote(RequestLine.LONG_REPLY.equals(text) ? longReply.text() : text);
+        return body == null ? List.of() : List.of(body);
     }
 
     private void keep(MessageRun run) {

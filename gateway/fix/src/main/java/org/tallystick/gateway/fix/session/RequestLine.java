@@ -1,5 +1,6 @@
 package org.tallystick.gateway.fix.session;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixFields;
 import org.tallystick.gateway.fix.message.FixRoute;
+import org.tallystick.gateway.fix.message.NoteParts;
 import org.tallystick.gateway.fix.message.Outgoing;
 import org.tallystick.gateway.fix.message.RefusedRequestException;
 import org.tallystick.gateway.fix.reader.ExchangeLists;
@@ -30,6 +32,9 @@ import quickfix.field.MsgType;
  * exchange always knows up to which number all are applied.
  */
 final class RequestLine {
+    /** The text of the note that numbers a long reply, and the kind of the {@link NoteParts} that come before it. */
+    static final String LONG_REPLY = "reply";
+
     /** While so many wait, the session's input does. */
     private static final int MOST = 256;
 
@@ -68,6 +73,9 @@ final class RequestLine {
 
         /** The reading of reference data that shows all that the client could know. */
         private long reading;
+
+        /** The unsent notes of a long reply; null before the first try. */
+        private Deque<byte[]> parts;
     }
 
     /** A note on its way, and the messages that wait for its numbers. */
@@ -190,10 +198,7 @@ final class RequestLine {
                     > 0;
         }
         if (entry.step instanceof Reply reply) {
-            FixBody message = FixRoute.apply(entry.route, reply.message());
-            byte[] text = message.toNote();
-            byte[] kept = text.length <= MessageLimits.MAX_NOTE_LENGTH ? text : NO_TEXT;
-            return note(entry.number, () -> session.note(1, false, entry.mark, kept), () -> List.of(message));
+            return reply(entry, FixRoute.apply(entry.route, reply.message()));
         }
         // One at a time, because a short request can have a long response.
         return entry.step instanceof Answers answers
@@ -202,6 +207,17 @@ final class RequestLine {
                         entry.number,
                         answers.isReset() ? restart : () -> session.note(answers.count(), false, entry.mark, NO_TEXT),
                         () -> routed(entry, answers));
+    }
+
+    private boolean reply(Entry entry, FixBody message) {
+        byte[] text = message.toNote();
+        boolean isLong = text.length > MessageLimits.MAX_NOTE_LENGTH;
+        if (isLong && entry.parts == null) {
+            entry.parts = NoteParts.split(LONG_REPLY, 0, new String(text, StandardCharsets.ISO_8859_1));
+        }
+        byte[] kept = isLong ? LONG_REPLY.getBytes(StandardCharsets.ISO_8859_1) : text;
+        return (!isLong || offer(() -> NoteParts.send(session, entry.parts)) > 0)
+                && note(entry.number, () -> session.note(1, false, entry.mark, kept), () -> List.of(message));
     }
 
     /**

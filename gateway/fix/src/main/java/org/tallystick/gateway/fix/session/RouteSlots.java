@@ -104,7 +104,8 @@ final class RouteSlots {
             if (memo.text().isEmpty() && tried.isEmpty()) {
                 return write(slot, text);
             }
-            if (!memo.text().isEmpty() && !busy.get(slot) && !tried.get(slot) && memo.firstOrderId() < oldestOrderId) {
+            boolean isRoute = !memo.text().isEmpty() && !memo.text().startsWith(QuoteMemos.HEAD);
+            if (isRoute && !busy.get(slot) && !tried.get(slot) && memo.firstOrderId() < oldestOrderId) {
                 oldest = slot;
                 oldestOrderId = memo.firstOrderId();
             }

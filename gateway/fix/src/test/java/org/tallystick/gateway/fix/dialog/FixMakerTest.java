@@ -6,12 +6,14 @@ import static org.tallystick.gateway.fix.RawFixClient.field;
 
 import java.io.IOException;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.gateway.fix.FixFixture;
+import org.tallystick.gateway.fix.RawFixClient;
 import org.tallystick.testing.Polling;
 
 /** Market maker protection, its flags, and mass quotes with a bad entry. */
@@ -37,7 +39,7 @@ class FixMakerTest extends FixDialogs {
 
     private void quoteTwo() throws IOException {
         venue.setUp(market -> market.instrument(symbol + "B"));
-        firm.send("i", quotes("55=$S" + OLD, "55=$SB" + OLD)).expect("297=0|!300|!35010");
+        firm.send("i", quotes("55=$S" + OLD, "55=$SB" + OLD)).expect("297=0|!300|!301|!296|!35010");
     }
 
     @ParameterizedTest
@@ -55,7 +57,8 @@ class FixMakerTest extends FixDialogs {
     void rejectsOnlyTheBadSide(String fields, int code, String reason, String left) throws IOException {
         quoteTwo();
         firm.send("i", quotes("55=$S|" + fields, "55=$SB" + NEW))
-                .expect("35=b|297=0|300=" + code + "|58=$S bid " + reason + "*");
+                .expect("35=b|297=0|300=" + code + "|58=$S bid " + reason + "*|295=1|55=$S|134=0|368="
+                        + (code == 99 ? 3 : code));
         assertEquals(left, resting());
     }
 
@@ -63,7 +66,7 @@ class FixMakerTest extends FixDialogs {
     void withdrawsTheQuoteOfARepeatedRenamedOrWhollyRejectedEntry() throws IOException {
         quoteTwo();
         firm.send("i", quotes("55=$S" + OLD, "55=$SB" + NEW, "55=$S" + NEW, "132=1"))
-                .expect("297=0|58=$S bid DUPLICATE_ID*");
+                .expect("297=0|58=$S bid DUPLICATE_ID*|295=3|368=6");
         assertEquals("B10 B12", resting());
         firm.send("i", quotes("55=$SB|132=1.001|134=1")).expect("297=5|300=8|58=PRICE_OFF_TICK: tag 132*");
         assertEquals("", resting());
@@ -80,8 +83,27 @@ class FixMakerTest extends FixDialogs {
         firm.rest();
         firm.send("i", quotes("55=$S" + NEW, "55=$SB" + NEW)).expect("297=0|300=1|58=$S bid UNKNOWN_INSTRUMENT*");
         assertEquals("B10 B12", resting());
-        firm.send("Z", "117=z|298=1|295=3|55=$S|55=$SB|55=$SB").expect("297=1|300=1|58=$S UNKNOWN_INSTRUMENT*");
+        firm.send("Z", "117=z|298=1|295=3|55=$S|55=$SB|55=$SB")
+                .expect("297=1|300=1|58=$S UNKNOWN_INSTRUMENT*|295=1|299=1|368=1");
         assertEquals("", resting());
+    }
+
+    /** With 25 unknown symbols, the exchange does not get the quote. */
+    @ParameterizedTest
+    @CsvSource({"24, 0", "25, 5"})
+    void resendsTheLongestIds(int unknown, int status) throws IOException {
+        String sets = IntStream.range(0, 25)
+                .mapToObj(i -> "|302=%-70d|304=1|295=1|299=%1$-70d|55=%s|132=5|133=6"
+                        .formatted(i, i < unknown ? "N".repeat(70) : symbol))
+                .collect(Collectors.joining());
+        try (RawFixClient maker = venue.client(firmName + ".long").logOn(gateway)) {
+            maker.send("i", "117=" + "q".repeat(36) + "|301=2|293=1|294=1|296=25" + sets);
+            String answer = maker.expect("297=%d|296=25|302=%-64d|299=%2$-64d".formatted(status, 24));
+            assertEquals(unknown + 1, answer.split("\\|368=1").length);
+            maker.logOut();
+            maker.logOn(gateway).send("2", "7=2|16=2");
+            maker.expect("43=Y" + answer.substring(answer.indexOf("|117="), answer.lastIndexOf("|10=")));
+        }
     }
 
     @Test
@@ -97,11 +119,11 @@ class FixMakerTest extends FixDialogs {
             maker.expect("150=F|278=" + entry);
             maker.expect("35=MT|6900=g|!55|6905=3|6906=0|6908=2|6907=*");
             for (int i = 0; i < 3; i++) {
-                maker.expect("150=4|58=MMP_TRIGGERED*");
+                maker.expect((i < 2 ? "583=q|526=e" : "!583") + "|150=4|58=MMP_TRIGGERED*");
             }
             assertEquals("7", resting());
             maker.order("11=m|54=1|38=1|40=2|44=8|35008=Y").expect("150=8|103=0|58=MMP_FROZEN*|!278");
-            maker.send("i", quotes("55=$S" + OLD)).expect("297=5|300=9|!35010");
+            maker.send("i", quotes("55=$S" + OLD)).expect("297=5|300=9|!35010|134=0|135=0|368=9");
             maker.send("MZ", "35011=c").send("i", quotes("55=$S" + OLD)).expect("35=MR|372=MZ");
             maker.expect("297=0");
             maker.send("MG", "35011=d|55=$S").expect("35=MR");
@@ -148,7 +170,7 @@ class FixMakerTest extends FixDialogs {
             maker.send("MZ", "35011=a").expect("35=j|58=UNSUPPORTED_RULES*");
             maker.order("11=k|54=1|38=1|40=2|44=1|35009=Y").expect("150=8|58=UNSUPPORTED_RULES*");
             maker.order("11=k|54=1|38=1|40=2|44=1|35008=N").expect("150=0|!278");
-            maker.send("i", quotes("55=NOPE" + OLD, "55=$S" + OLD)).expect("297=0|300=1|35010=2|!278");
+            maker.send("i", quotes("55=NOPE" + OLD, "55=$S" + OLD)).expect("297=0|300=1|35010=2|!278|368=1");
         }
     }
 }

@@ -26,6 +26,7 @@ import org.tallystick.gateway.fix.message.FixRejects;
 import org.tallystick.gateway.fix.message.ListAnswers;
 import org.tallystick.gateway.fix.message.ListedReference;
 import org.tallystick.gateway.fix.message.OrderCommands;
+import org.tallystick.gateway.fix.message.QuoteNotes;
 import org.tallystick.gateway.fix.message.RecentOrders;
 import org.tallystick.gateway.fix.message.RefusedRequestException;
 import org.tallystick.gateway.fix.message.TagCheck;
@@ -175,7 +176,7 @@ final class FixFuzzTest {
                     case "G" -> commands.replace(request, 0);
                     case "H" -> commands.status(request);
                     case "q" -> commands.massCancel(request);
-                    case "i", "Z" -> commands.quotes(request).send(ExchangeSession.ABSENT);
+                    case "i", "Z" -> commands.quotes(request, new QuoteNotes()).send(ExchangeSession.ABSENT);
                     case "MM", "MG", "MZ" -> commands.protect(request);
                     case "x" -> ListAnswers.securities(request, reference, true, "1");
                     case "V", "e", "AF", "AN" -> TagCheck.require(request, reference);
