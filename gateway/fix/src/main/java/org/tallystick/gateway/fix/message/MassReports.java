@@ -98,10 +98,13 @@ final class MassReports {
                 .add(Account.FIELD, reference.accountName(quote.accountId()))
                 .add(Text.FIELD, String.join(RejectedSides.SEPARATOR, texts));
         level.echo(body);
-        if (sendsMakerTags && accepted > 0) {
+        boolean listsSides = sendsMakerTags && accepted > 0;
+        if (listsSides) {
             addAcceptedSides(body.add(FixFields.NO_QUOTE_SIDES, accepted), quote);
         }
-        return body.add(entries.groups(level == ResponseLevel.EACH && MsgType.MASS_QUOTE.equals(report.cause())));
+        boolean listsAccepted = level == ResponseLevel.EACH && MsgType.MASS_QUOTE.equals(report.cause());
+        // Beside NoQuoteSides, a program without a dictionary takes every Symbol for an accepted side.
+        return body.add(entries.groups(listsAccepted, !listsSides));
     }
 
     private void addAcceptedSides(FixBody body, MassQuoteReportDecoder quote) {

@@ -86,7 +86,7 @@ public final class QuoteCommand {
         List<Entry> entries = entries();
         entries.forEach(entry -> read(entry, entries));
         if (quotes.isEmpty()) {
-            firstRefusal.quoteGroups = stated.groups(false);
+            firstRefusal.quoteGroups = stated.groups(false, true);
             throw firstRefusal;
         }
         if (firstRefusal != null) {

@@ -61,9 +61,9 @@ final class QuoteEntries {
             return bid == null ? offer == null ? sideless : offer : bid;
         }
 
-        private void addTo(FixBody body) {
+        private void addTo(FixBody body, boolean hasSymbol) {
             body.add(QuoteEntryID.FIELD, id)
-                    .add(FixFields.SYMBOL, symbol)
+                    .add(FixFields.SYMBOL, hasSymbol ? symbol : null)
                     .add(BidSize.FIELD, bid == null ? null : "0")
                     .add(OfferSize.FIELD, offer == null ? null : "0");
             if (firstReason() != null) {
@@ -157,7 +157,7 @@ final class QuoteEntries {
     }
 
     /** The groups NoQuoteSets(296) and NoQuoteEntries(295) of the acknowledgement; no field if no entry is listed. */
-    FixBody groups(boolean listsAccepted) {
+    FixBody groups(boolean listsAccepted, boolean hasSymbols) {
         List<List<Entry>> sets = new ArrayList<>();
         String setId = null;
         for (Entry entry : entries) {
@@ -174,7 +174,7 @@ final class QuoteEntries {
             body.add(QuoteSetID.FIELD, set.get(0).setId)
                     .add(TotNoQuoteEntries.FIELD, set.size())
                     .add(NoQuoteEntries.FIELD, set.size());
-            set.forEach(entry -> entry.addTo(body));
+            set.forEach(entry -> entry.addTo(body, hasSymbols));
         }
         return body;
     }

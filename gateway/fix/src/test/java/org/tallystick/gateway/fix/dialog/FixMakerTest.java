@@ -2,6 +2,7 @@ package org.tallystick.gateway.fix.dialog;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.tallystick.gateway.fix.RawFixClient.field;
 
 import java.io.IOException;
@@ -170,7 +171,9 @@ class FixMakerTest extends FixDialogs {
             maker.send("MZ", "35011=a").expect("35=j|58=UNSUPPORTED_RULES*");
             maker.order("11=k|54=1|38=1|40=2|44=1|35009=Y").expect("150=8|58=UNSUPPORTED_RULES*");
             maker.order("11=k|54=1|38=1|40=2|44=1|35008=N").expect("150=0|!278");
-            maker.send("i", quotes("55=NOPE" + OLD, "55=$S" + OLD)).expect("297=0|300=1|35010=2|!278|368=1");
+            String answer =
+                    maker.send("i", quotes("55=NOPE" + OLD, "55=$S" + OLD)).expect("297=0|300=1|35010=2|!278|368=1");
+            assertFalse(answer.contains("|55=NOPE|"), "only the accepted sides have a symbol");
         }
     }
 }
