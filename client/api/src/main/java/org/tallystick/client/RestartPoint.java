@@ -19,6 +19,7 @@ import org.tallystick.codecs.InternalApi;
  * @param logPosition   log position of the report before that one; 0 if unknown
  * @param timeNs        engine time of the report before that one; 0 if unknown
  */
+@SuppressWarnings("PMD.DanglingJavadoc") // PMD does not see that a compact constructor has Javadoc.
 public record RestartPoint(
         String participant,
         String session,
