@@ -46,10 +46,10 @@ final class RunningClientsTest {
                         .open();
                 MarketSetup market = MarketSetup.on(exchange);
                 MarketFeed feed = new MarketFeed().connect(exchange.publicFeedConfig())) {
-            Trader alice = market.instrument("ABC").participant("ALICE").trader("ALICE");
+            Trader alice = market.instrument("ABC").participant("BOB").trader("ALICE");
             TraderConfig desk = TraderConfig.of("ALICE", "desk");
             RestartPoint inBackup = bid(exchange, desk);
-            run("order sell 1 ABC at 11 --as ALICE --cluster @/c");
+            run("order sell 1 ABC at 11 --as BOB --cluster @/c");
             run("backup create --cluster @/c --to @/b");
             RestartPoint lost = bid(exchange, desk);
             for (int i = 0; i < 5; i++) {
