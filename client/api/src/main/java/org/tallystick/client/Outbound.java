@@ -47,9 +47,7 @@ interface Outbound {
     }
 
     /** Holds a session's reports until the result is resumed, and then recovers any that are missing. */
-    default ReportRecovery defer(ReportRecovery.Session session, long fromReportSeq) {
-        throw new UnsupportedOperationException("this connection cannot defer reports");
-    }
+    ReportRecovery defer(ReportRecovery.Session session, long fromReportSeq);
 
     /** The cluster id in the key's challenge; 0 without a key. */
     default long clusterId() {

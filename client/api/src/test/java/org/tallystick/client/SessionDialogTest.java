@@ -681,6 +681,11 @@ class SessionDialogTest implements Outbound, SessionListener {
     }
 
     @Override
+    public ReportRecovery defer(ReportRecovery.Session session, long fromReportSeq) {
+        return new ReportRecovery(session, fromReportSeq, to -> null).pause();
+    }
+
+    @Override
     public long newToken() {
         return ++token;
     }

@@ -29,6 +29,11 @@ public final class DetachedSession implements Outbound {
     }
 
     @Override
+    public ReportRecovery defer(ReportRecovery.Session session, long fromReportSeq) {
+        return new ReportRecovery(session, fromReportSeq, to -> null).pause();
+    }
+
+    @Override
     public long newToken() {
         return 1;
     }

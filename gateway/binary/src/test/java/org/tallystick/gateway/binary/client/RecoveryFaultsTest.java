@@ -193,13 +193,13 @@ class RecoveryFaultsTest {
             point = seller.restartPoint();
             for (int i = 1; i <= 3; i++) {
                 seller.answered(seller.quote(sellerKey.participant())
-                                .ask(i * 1_000, 100)
+                                .ask(i * 1_000_000, 100)
                                 .send())
                         .join();
                 buy(10);
             }
         }
-        buy(4 * IN_RING);
+        buy(FILLS);
         List<String> heard = new ArrayList<>();
         TraderListener listener = new TraderListener() {
             @Override
@@ -215,7 +215,7 @@ class RecoveryFaultsTest {
 
         Trader.connect(exchange, config.restartFrom(point), listener).close();
 
-        assertEquals(Collections.nCopies(30 + 4 * IN_RING, "1 at 100"), heard);
+        assertEquals(Collections.nCopies(30 + FILLS, "1 at 100"), heard);
     }
 
     @Test
