@@ -48,6 +48,11 @@ public final class ScrubNote {
         }
     }
 
+    /** False until Aeron has created the note's directory, during a node's first start. */
+    boolean canBeWritten() {
+        return Files.isDirectory(file.getParent());
+    }
+
     /** Makes no folder: the node's may have been moved away. */
     void write() throws IOException {
         StringBuilder text = new StringBuilder("next " + next + "\npassed " + passedSeconds + "\n");

@@ -153,6 +153,9 @@ public final class Scrubber implements AutoCloseable {
 
     /** Checks one file; false at the end of a pass. */
     boolean checkNext() throws IOException {
+        if (!note.canBeWritten()) {
+            return false;
+        }
         SettledFile file = nextOfPass();
         if (file == null) {
             note.passedSeconds = Instant.now().getEpochSecond();

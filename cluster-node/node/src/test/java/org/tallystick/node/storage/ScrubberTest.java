@@ -120,6 +120,11 @@ final class ScrubberTest {
     }
 
     @Test
+    void shouldWaitForTheDirectoriesOfANewNode(@TempDir Path empty) throws IOException {
+        assertFalse(new Scrubber(empty, Scrubber.DEFAULT_RATE, said::add).checkNext());
+    }
+
+    @Test
     void shouldContinueAfterARestartAndForgetWhatIsRepairedOrPurged() throws IOException {
         Scrubber first = scrubber();
         while (!ScrubNote.read(node.path).next.equals(new FilePlace(log.id(), FILE))) {
