@@ -56,9 +56,14 @@ public final class ClusterWait {
      * null.
      */
     public AccessRefusedException awaitLeader(ExchangeEndpoint exchange) {
+        return awaitLeader(exchange, "");
+    }
+
+    /** The same, with a name to connect under. */
+    public AccessRefusedException awaitLeader(ExchangeEndpoint exchange, String name) {
         IdleStrategy idle = exchange.idleStrategy();
         long beganNs = System.nanoTime();
-        try (ExchangeConnection connection = exchange.open("", new ConnectionListener() {})) {
+        try (ExchangeConnection connection = exchange.open(name, new ConnectionListener() {})) {
             while (connection.isOpen() && !connection.isConnected() && connection.refusal() == null) {
                 idle.idle(connection.poll());
                 if (connection.lastFailure() instanceof ExchangeFullException) {

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.Shard;
+import org.tallystick.codecs.internal.ClientTerms;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.embedded.RemoteShards;
@@ -122,7 +123,7 @@ public final class BinaryCommand extends TallyCommand {
             RemoteExchange.Builder way = pages.isGiven() ? connection.patientBuilder() : connection.builder();
             ServerCertificate certificate = orDevelopment(given);
             try (RemoteExchange exchange = wait.untilRouted(way.key(null).driven()::open)) {
-                AccessRefusedException refusal = wait.awaitLeader(exchange);
+                AccessRefusedException refusal = wait.awaitLeader(exchange, ClientTerms.LEADER_PROBE);
                 if (refusal != null && refusal.reason() == RejectReason.WRONG_SHARD) {
                     throw refusal;
                 }

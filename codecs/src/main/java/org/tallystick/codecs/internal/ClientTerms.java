@@ -1,6 +1,6 @@
 package org.tallystick.codecs.internal;
 
-/** What clients and nodes agree on about the term buffers that a connection takes in a node's shared memory. */
+/** What clients and nodes agree on about connecting, such as the term buffers in a node's shared memory. */
 public final class ClientTerms {
     /**
      * Term length of a client's commands, unless its channel states one. The flow-control window is half of it, which is
@@ -10,6 +10,9 @@ public final class ClientTerms {
 
     /** Begins the text with which a node rejects a connection that does not fit. */
     public static final String NO_ROOM = "the exchange has no room for this connection: ";
+
+    /** The name of a client without a key that only checks whether a leader answers. A rejection is such an answer. */
+    public static final String LEADER_PROBE = "leader probe";
 
     private ClientTerms() {}
 }

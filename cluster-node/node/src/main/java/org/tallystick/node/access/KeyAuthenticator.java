@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.BiPredicate;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.internal.ClientTerms;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.keys.Handshake.Challenge;
 import org.tallystick.codecs.keys.Handshake.ForShard;
@@ -121,7 +122,9 @@ abstract class KeyAuthenticator implements Authenticator {
         } else if (hello == null) {
             String name = new String(credentials, StandardCharsets.ISO_8859_1);
             String who = isName(name) && !name.isEmpty() ? "the name '" + name + "'" : "a client without a name";
-            gate.onRefused(who, isName(name) ? RejectReason.KEY_REQUIRED : RejectReason.BAD_TEXT, nowMs);
+            if (isArchive || !ClientTerms.LEADER_PROBE.equals(name)) {
+                gate.onRefused(who, isName(name) ? RejectReason.KEY_REQUIRED : RejectReason.BAD_TEXT, nowMs);
+            }
             attempts.remove(session.sessionId());
             session.reject();
         } else {

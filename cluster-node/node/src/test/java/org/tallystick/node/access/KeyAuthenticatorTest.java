@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.NodePrincipal;
+import org.tallystick.codecs.internal.ClientTerms;
 import org.tallystick.codecs.keys.Handshake.Challenge;
 import org.tallystick.codecs.keys.KeyPrincipal;
 import org.tallystick.codecs.keys.KeyRole;
@@ -138,6 +139,16 @@ class KeyAuthenticatorTest {
         assertTrue(nowMs - endedMs <= KeyAuthenticator.PAUSE_MS);
         assertNotNull(new Client("FIRM", FIRM).sign(FIRM).principal);
         assertTrue(nowMs - endedMs <= KeyAuthenticator.PENALTY_MS);
+    }
+
+    @Test
+    void shouldRejectAProbeForTheLeaderWithoutCountingIt() {
+        assertTrue(new Client(ClientTerms.LEADER_PROBE, null).isRejected);
+        assertEquals(0, gate.refusals(RejectReason.KEY_REQUIRED));
+        assertTrue(new Client("", null).isRejected);
+        authenticator = new ArchiveAuthenticator(gate);
+        assertTrue(new Client(ClientTerms.LEADER_PROBE, null).isRejected);
+        assertEquals(2, gate.refusals(RejectReason.KEY_REQUIRED));
     }
 
     @Test
