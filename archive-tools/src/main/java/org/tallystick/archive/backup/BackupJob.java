@@ -17,6 +17,7 @@ import org.tallystick.archive.backup.BackupWriter.Result;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeLostException;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.archive.source.StartNotices;
 import org.tallystick.node.storage.StorageException;
 
 /** Brings a backup up to date from whichever node can continue it, once or again and again. */
@@ -59,7 +60,11 @@ public final class BackupJob {
     public record Status(Manifest newest, Instant checkedAt, long bytesRead, long bytesWritten, long failures) {}
 
     /** What one look at the nodes gave: the best outcome of any, null where none could be read. */
-    private record Round(Outcome outcome, List<String> problems, boolean isHopeless) {}
+    private record Round(Outcome outcome, List<String> problems, boolean isHopeless, boolean areAllLost) {
+        Round(Outcome outcome, List<String> problems) {
+            this(outcome, problems, false, false);
+        }
+    }
 
     public BackupJob(BackupWriter writer, BackupSources sources, JobProgress progress, Listener listener) {
         this.writer = writer;
@@ -120,6 +125,7 @@ public final class BackupJob {
     /** Runs until it is stopped, or every node has a record that can never continue the backup. */
     public void follow(Duration interval) throws InterruptedException {
         writer.syncInSteps();
+        StartNotices start = new StartNotices(progress, System.nanoTime());
         long pauseNs = 0;
         while (!stopsWithin(pauseNs)) {
             long beganNs = System.nanoTime();
@@ -127,7 +133,7 @@ public final class BackupJob {
             try {
                 round = round(true);
             } catch (IOException e) {
-                round = new Round(null, List.of(e.getMessage()), false);
+                round = new Round(null, List.of(e.getMessage()));
             }
             if (round.isHopeless) {
                 throw new StorageException(String.join("\n", round.problems));
@@ -139,7 +145,10 @@ public final class BackupJob {
                 problems.add("the backup does not advance; trying again");
             }
             obstacle = round.outcome == null ? String.join("; ", problems) : null;
-            tell(problems);
+            if (!round.areAllLost || !start.explain(problems.get(0), System.nanoTime())) {
+                start.end();
+                tell(problems);
+            }
             if (round.outcome == Outcome.ADDED || round.outcome == Outcome.NOTHING_NEW) {
                 merge(beganNs, interval.toNanos());
             }
@@ -187,6 +196,7 @@ public final class BackupJob {
         List<String> problems = new ArrayList<>();
         Outcome best = null;
         boolean isHopeless = true;
+        int lost = 0;
         for (Source source : sources.inOrder(writer.backup() == null)) {
             NodeSource node = null;
             Result result = null;
@@ -194,11 +204,12 @@ public final class BackupJob {
                 node = source.look();
                 if (skipsIdle && isRecent() && writer.isIdle(node)) {
                     count(Result.of(Outcome.NOTHING_NEW), true);
-                    return new Round(Outcome.NOTHING_NEW, problems, false);
+                    return new Round(Outcome.NOTHING_NEW, problems);
                 }
                 result = add(node);
             } catch (NodeLostException | UncheckedIOException e) {
                 source.disconnect();
+                lost += e instanceof NodeLostException ? 1 : 0;
                 problems.add(e.getMessage());
                 isHopeless = false;
             } catch (StorageException e) {
@@ -210,16 +221,16 @@ public final class BackupJob {
                 isHopeless = false;
                 Outcome outcome = judge(node, result, problems);
                 if (outcome == Outcome.ADDED || outcome == Outcome.MORE) {
-                    return new Round(outcome, problems, false);
+                    return new Round(outcome, problems);
                 }
                 best = best == null ? outcome : best;
             }
             sources.putLast(source);
             if (stopped.getCount() == 0) {
-                return new Round(Outcome.NOTHING_NEW, problems, false);
+                return new Round(Outcome.NOTHING_NEW, problems);
             }
         }
-        return new Round(best, problems, isHopeless);
+        return new Round(best, problems, isHopeless, best == null && lost > 0 && lost == problems.size());
     }
 
     private Result add(NodeSource node) throws IOException {

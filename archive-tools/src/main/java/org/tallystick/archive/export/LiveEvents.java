@@ -9,6 +9,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.archive.feed.ExportFeed;
 import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.JobProgress;
+import org.tallystick.archive.source.StartNotices;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.client.ContradictingNodesException;
@@ -44,6 +45,7 @@ final class LiveEvents implements EventStreamListener {
 
     private final List<String> archives;
     private final JobProgress progress;
+    private final StartNotices start;
     private final EventRecord backup;
     private final List<ArchiveAddress> addresses;
     private final Takeovers takeovers;
@@ -59,6 +61,7 @@ final class LiveEvents implements EventStreamListener {
         this.addresses = archives;
         this.archives = archives.stream().map(address -> CHANNEL + address).toList();
         this.progress = progress;
+        this.start = new StartNotices(progress, System.nanoTime());
     }
 
     /** Lets a busy stream fill its batches, for a store that nobody can read during the export. */
@@ -112,6 +115,7 @@ final class LiveEvents implements EventStreamListener {
         long checkedNs = System.nanoTime();
         long checkedSeq = reader.nextSeq();
         long flushedNs = checkedNs;
+        boolean wasCaughtUp = false;
         try (Pulse pulse = Pulse.open()) {
             while (!feed.isOver() && !isStopped.getAsBoolean()) {
                 pulse.beat(reader.isCaughtUp());
@@ -119,6 +123,10 @@ final class LiveEvents implements EventStreamListener {
                 long nowNs = System.nanoTime();
                 if (nowNs - checkedNs >= FLUSH_INTERVAL_NS) {
                     boolean isBusy = waitsForFullBatches && reader.nextSeq() - checkedSeq >= BUSY_EVENTS;
+                    if (wasCaughtUp && reader.isCaughtUp() && reader.nextSeq() > checkedSeq) {
+                        onNewEvents();
+                    }
+                    wasCaughtUp = reader.isCaughtUp();
                     checkedNs = nowNs;
                     checkedSeq = reader.nextSeq();
                     if (work == 0 && reader.isCaughtUp() && !feed.isRebuilding()) {
@@ -134,6 +142,14 @@ final class LiveEvents implements EventStreamListener {
                 idle.idle(work);
             }
         }
+    }
+
+    /** A node serves its record before its cluster has a leader, so only new events show that the cluster works. */
+    private void onNewEvents() {
+        if (start.isWaiting()) {
+            progress.onNotice("reading from " + node);
+        }
+        start.end();
     }
 
     /** 0 if no node answers in time, or the genesis was purged: then the place of the store decides. */
@@ -157,14 +173,19 @@ final class LiveEvents implements EventStreamListener {
         node = archive.substring(CHANNEL.length());
         refused.clear();
         lost = "";
-        progress.onNotice("reading from " + node);
+        if (!start.isWaiting()) {
+            progress.onNotice("reading from " + node);
+        }
     }
 
     /** Reports each reason once, though the reader tries again and again; the state of Aeron's streams is left out. */
     @Override
     public void onNodeLost(String archive, String detail) {
-        String now = archive.substring(CHANNEL.length()) + " cannot be read: " + detail.split(": step=", 2)[0];
-        if (!now.equals(lost)) {
+        String why = detail.contains("Archive connect timeout")
+                ? "it does not answer"
+                : detail.replaceFirst("^ERROR - ", "");
+        String now = archive.substring(CHANNEL.length()) + " cannot be read: " + why;
+        if (!start.explain(now, System.nanoTime()) && !now.equals(lost)) {
             lost = now;
             progress.onNotice(now);
         }

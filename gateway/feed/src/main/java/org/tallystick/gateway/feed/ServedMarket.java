@@ -69,6 +69,7 @@ final class ServedMarket implements AutoCloseable {
     private long toldNs = savedNs;
     private boolean hasCaughtUp;
     private boolean hasToldRefusal;
+    private boolean hasToldWait;
 
     /** The last event, once the exchange has shown the running hash of the first snapshot; until then 0. */
     private volatile long checkedSeq;
@@ -238,7 +239,12 @@ final class ServedMarket implements AutoCloseable {
     private void tellProgress(long nowNs) {
         if (!hasCaughtUp && nowNs - toldNs >= PROGRESS_INTERVAL_NS) {
             toldNs = nowNs;
-            config.log().accept(feed.seq() > firstSeq ? "has read " + feed.seq() + " events" : "waiting for events");
+            if (feed.seq() > firstSeq) {
+                config.log().accept("has read " + feed.seq() + " events");
+            } else if (!hasToldWait) {
+                hasToldWait = true;
+                config.log().accept("waiting for events");
+            }
         }
     }
 
