@@ -42,5 +42,6 @@ done
 tally keys list | tee printed
 (($(grep -cE 'VENUE-.* live +(view|view,trade,risk)$' printed) == 6)) || die "expected six keys without admin or money"
 tally venue status
+! grep -E '\b(WARN|WARNING|ERROR)\b|Exception|io\.aeron\.' venue/*.log venue/logs/*.log || die "a healthy start has logged these warnings"
 tally venue down
 echo "check-venue: a trade over HTTP and FIX in ${#commands[@]} commands, $SECONDS s"

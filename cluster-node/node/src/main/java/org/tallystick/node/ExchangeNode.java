@@ -23,6 +23,7 @@ import org.tallystick.node.consensus.SteadyClock;
 import org.tallystick.node.counters.NodeTimes;
 import org.tallystick.node.driver.BatchInterval;
 import org.tallystick.node.driver.SharedMemory;
+import org.tallystick.node.log.ExpectedErrors;
 import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.memory.MemoryWatch;
 import org.tallystick.node.metrics.Health;
@@ -51,6 +52,7 @@ public final class ExchangeNode implements Agent {
 
     private final String aeronFolder;
     private final NodeLog log;
+    private final ExpectedErrors expected;
 
     private final MemoryWatch memory;
     private final FailStop failStop;
@@ -138,6 +140,7 @@ public final class ExchangeNode implements Agent {
         this.config = Objects.requireNonNull(config);
         this.storageConfig = Objects.requireNonNull(storageConfig);
         this.log = log;
+        this.expected = new ExpectedErrors(log::info, log::warn, () -> waiting != null);
         this.gate = new Gate(config.access(), config.self(), log::warn);
         this.memory = isStartedAnew ? MemoryWatch.ofOwnProcess(log::warn) : MemoryWatch.ofSharedProcess(log::warn);
         this.failStop = new FailStop(this::onWarning, memory::adviceOn);
@@ -362,6 +365,7 @@ public final class ExchangeNode implements Agent {
             RestorePoint.advance(config.folder(), RestorePoint.Stage.JOINED);
             startTime = Duration.ofNanos(System.nanoTime() - beganNs);
             gate.onJoined();
+            expected.onJoined(System.nanoTime());
             log.info("ready after " + startTime.toMillis() + " ms, durability " + config.durability());
         }
         return true;
@@ -516,7 +520,9 @@ public final class ExchangeNode implements Agent {
     }
 
     private void onWarning(String part, Throwable error) {
-        log.warn(part + ": " + error);
+        if (!expected.explain(error, System.nanoTime())) {
+            log.warn(part + ": " + error);
+        }
         if (scrubber != null) {
             scrubber.onError(error);
         }
