@@ -16,6 +16,7 @@ archives=(target/tallystick-*.tar.gz)
 unpacked=$(mktemp -d)
 trap 'rm -rf "$unpacked"' EXIT
 tar -xzf "${archives[0]}" -C "$unpacked" --strip-components=1
+chmod 755 "$unpacked"
 
 for folder in cli/target client/terminal/target; do
     diff -rq "$unpacked/lib" "$folder/lib" || die "$folder/lib differs from the archive's lib"

@@ -11,6 +11,13 @@ export PATH=$installed/bin:$PATH TALLYSTICK_WARM_UP=off XDG_CACHE_HOME=$work/no-
 export JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1
 trap '(($? == 0)) || { tail -n 20 venue/*.log venue/logs/* || true; tally venue down; }; rm -rf "$work"' EXIT
 
+# The manual runs a venue as a system user, and Linux limits what users other than root may do.
+as_user=(setpriv --reuid=65534 --regid=65534 --clear-groups)
+if ((EUID == 0)) && "${as_user[@]}" tally --version &>/dev/null; then
+    chown 65534 "$work"
+    tally() { "${as_user[@]}" tally "$@"; }
+fi
+
 die() {
     printf 'check-venue: %s\n' "$*" >&2
     exit 1

@@ -1,8 +1,11 @@
 package org.tallystick.terminal.venue;
 
 import java.io.IOException;
+import java.nio.channels.ByteChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,10 +79,10 @@ final class Priorities {
         }
     }
 
+    /** Linux rejects a change that comes too soon with EAGAIN, on which {@code Files.write} throws an unchecked exception. */
     private static boolean write(Path session, String nice) {
-        try {
-            Files.writeString(session, nice);
-            return true;
+        try (ByteChannel channel = Files.newByteChannel(session, StandardOpenOption.WRITE)) {
+            return channel.write(StandardCharsets.US_ASCII.encode(nice)) > 0;
         } catch (IOException e) {
             return false;
         }
