@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Recognizes what Aeron reports as an error although a healthy start causes it, and logs that in plain words. Aeron has no
- * codes for these errors, so their texts decide. Safe to use from any thread.
+ * Recognizes what Aeron reports as an error although a healthy start or a handover causes it, and logs that in plain words.
+ * Aeron has no codes for these errors, so their texts decide. Safe to use from any thread.
  */
 public final class ExpectedErrors {
     /** How long a node may wait for its first leader without a warning. */
@@ -36,6 +36,7 @@ public final class ExpectedErrors {
     /** The archive's responses have never reached the reader, as behind a closed port. */
     private static final Pattern READER_UNREACHED = Pattern.compile("state=CONNECTING|no connection established");
 
+    private static final Pattern HANDOVER = Pattern.compile("the leader hands over to member \\d+");
     private static final Pattern LEADER_AHEAD = Pattern.compile("joinPosition=\\d+ greater than logPosition");
     private static final Pattern LOG_CUT = Pattern.compile("Truncating Cluster Log.* newPosition=(\\d+)");
 
@@ -78,6 +79,11 @@ public final class ExpectedErrors {
                 onNoLeader(nowNs);
             }
             return isStarting;
+        }
+        Matcher handover = HANDOVER.matcher(text);
+        if (error instanceof ClusterEvent && handover.find()) {
+            info.accept(handover.group());
+            return true;
         }
         return !hasJoined && error instanceof ClusterEvent && explainElection(text);
     }

@@ -48,6 +48,14 @@ class ExpectedErrorsTest {
     }
 
     @Test
+    void shouldLogAHandoverAsInformationAndWarnOfALostLeader() {
+        expected.onJoined(0);
+        assertTrue(expected.explain(new ClusterEvent("the leader hands over to member 1"), PATIENCE_NS));
+        assertFalse(expected.explain(new ClusterEvent("leader heartbeat timeout"), PATIENCE_NS));
+        assertEquals(List.of("the leader hands over to member 1"), lines);
+    }
+
+    @Test
     void shouldNotRepeatWhatAnEmptyMemberWaitsFor() {
         isWaitLogged = true;
         assertTrue(expected.explain(NO_LEADER, 0));
