@@ -77,6 +77,8 @@ services:
         echo "bootstrapKey=$$public" >node.properties
         echo shard.0.members=node-0:20000,node-1:20000,node-2:20000 >shards.properties
         cp shards.properties /data
+        # After a power cut, the servers restart without this service.
+        sync ./* /data/*
 
   node-0:
     <<: *node
@@ -171,6 +173,7 @@ services:
         [[ -f tls.p12 ]] || (umask 077 && keytool -genkeypair "$${store[@]}" -keyalg EC -startdate -1d -validity 3650 \
           -dname CN=localhost -ext san=dns:localhost,dns:binary,ip:127.0.0.1)
         keytool -exportcert "$${store[@]}" -rfc -file tls.pem
+        sync tls.p12 tls.pem
 
   # It has no key of the exchange. 200 clients fit its shared memory, and that of the nodes.
   binary:

@@ -37,6 +37,10 @@ for command in "${commands[@]}"; do
     echo "\$ $command"
     eval "$(sed "$ports" <<<"$command")" >printed 2>&1 || die "$(<printed)"
     cat printed
+    # A power cut would leave an empty file where no block is allocated yet.
+    for file in venue/{venue.conf,*.properties,cluster.id,gateway/*.p12}; do
+        [[ $(filefrag -v "$file" 2>/dev/null) != *delalloc* ]] || die "$file is not synced"
+    done
     # Another program on this machine has a default port, so the gateways move into the venue's own range.
     if grep -q 'change this first' printed; then
         first=$(awk '$1 == "ports" { print $3 }' venue/venue.conf)

@@ -107,7 +107,8 @@ final class VenueInitCommand extends VenueJob {
         } else if (Files.getPosixFilePermissions(folder).contains(PosixFilePermission.OTHERS_EXECUTE)) {
             warn("other users can enter " + folder + ", which will hold all orders. Give it mode 700");
         }
-        Files.writeString(path, isSpread ? createSecrets(venue, isNew) : text(), StandardOpenOption.CREATE_NEW);
+        String content = isSpread ? createSecrets(venue, isNew) : text();
+        Files.writeString(path, content, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
         if (isSpread) {
             say("Wrote %s, and all keys. Copy %s to each host, and run %s there.", path, namedFolder(), command("up"));
             say(

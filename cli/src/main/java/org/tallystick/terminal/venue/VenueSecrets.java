@@ -26,6 +26,7 @@ import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.storage.WholeFile;
 
 /**
  * The secrets of a venue with several hosts. They are created once, beside the operator's key, and copied: a host that created
@@ -178,8 +179,9 @@ record VenueSecrets(Venue venue) {
         Path store = venue.folder.resolve(SELF_SIGNED);
         ServerCertificate.generate(store, password, venue.file.hosts.all());
         created.add(store);
-        created.add(
-                Files.writeString(venue.folder.resolve(SELF_SIGNED_PEM), new ServerCertificate(store, password).pem()));
+        Path pem = venue.folder.resolve(SELF_SIGNED_PEM);
+        WholeFile.writeForced(pem, new ServerCertificate(store, password).pem());
+        created.add(pem);
     }
 
     private static String randomText() {

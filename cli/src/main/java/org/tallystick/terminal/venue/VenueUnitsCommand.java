@@ -1,5 +1,9 @@
 package org.tallystick.terminal.venue;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,7 +134,13 @@ final class VenueUnitsCommand extends VenueJob {
         }
         for (Map.Entry<String, String> unit : units.entrySet()) {
             String text = "# " + unit.getKey() + "\n" + unit.getValue();
-            report(to == null ? text : "wrote " + Files.writeString(to.resolve(unit.getKey()), text));
+            if (to == null) {
+                report(text);
+            } else {
+                // systemd takes a unit file that a power cut has emptied for a masked unit.
+                Path file = to.resolve(unit.getKey());
+                report("wrote " + Files.writeString(file, text, CREATE, TRUNCATE_EXISTING, SYNC));
+            }
         }
         if (!Files.exists(venue.folder.resolve(Venue.APPLIED))
                 || !venue.file.changesSince(readApplied().file).isEmpty()) {

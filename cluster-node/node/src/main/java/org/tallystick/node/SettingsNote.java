@@ -84,7 +84,9 @@ public final class SettingsNote {
     }
 
     public static void writeClusterId(Path cluster, long clusterId) throws IOException {
-        AtomicFile.ownerOnly(cluster.resolve(CLUSTER_ID)).write((clusterId + "\n").getBytes(StandardCharsets.US_ASCII));
+        AtomicFile.ownerOnly(cluster.resolve(CLUSTER_ID))
+                .forced()
+                .write((clusterId + "\n").getBytes(StandardCharsets.US_ASCII));
     }
 
     /** 0 if the directory has none. */

@@ -340,7 +340,7 @@ record ClusterFile(
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         try {
             properties.store(text, comment);
-            WholeFile.write(file, text.toString(StandardCharsets.ISO_8859_1));
+            WholeFile.writeForced(file, text.toString(StandardCharsets.ISO_8859_1));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

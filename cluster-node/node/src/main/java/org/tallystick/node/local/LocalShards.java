@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.WholeFile;
 
 /**
@@ -138,7 +139,7 @@ public final class LocalShards {
         }
         if (count > known) {
             copyKey(folderOf(folder, 0), folder, LocalCluster.DEVELOPMENT_KEY);
-            WholeFile.write(file, all.toString());
+            WholeFile.writeForced(file, all.toString());
         }
         return clusters;
     }
@@ -153,6 +154,7 @@ public final class LocalShards {
                 to.resolve(name),
                 StandardCopyOption.COPY_ATTRIBUTES,
                 StandardCopyOption.REPLACE_EXISTING);
+        DataFolder.force(to.resolve(name));
     }
 
     private static Path folderOf(Path folder, int number) {

@@ -15,12 +15,22 @@ public final class WholeFile {
      * file, such as a pipe or {@code /dev/stdout}, is written to and stays.
      */
     public static void write(Path file, CharSequence text) throws IOException {
+        write(file, text, false);
+    }
+
+    /** Writes a file that a start needs. A power cut leaves the old text or the new one, and never an empty file. */
+    public static void writeForced(Path file, CharSequence text) throws IOException {
+        write(file, text, true);
+    }
+
+    private static void write(Path file, CharSequence text, boolean isForced) throws IOException {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             Files.writeString(file, text);
             return;
         }
         Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
         Files.createDirectories(target.getParent());
-        AtomicFile.of(target, AtomicFile.DRAFT).write(text.toString().getBytes(StandardCharsets.UTF_8));
+        AtomicFile next = AtomicFile.of(target, AtomicFile.DRAFT);
+        (isForced ? next.forced() : next).write(text.toString().getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -177,6 +177,9 @@ public final class ServerCertificate {
             if (Files.getFileStore(fresh).supportsFileAttributeView("posix")) {
                 Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rw-------"));
             }
+            try (FileChannel written = FileChannel.open(fresh, StandardOpenOption.WRITE)) {
+                written.force(true);
+            }
             Files.move(fresh, store, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             IoUtil.delete(hidden.toFile(), true);
