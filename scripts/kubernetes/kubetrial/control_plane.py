@@ -1,4 +1,4 @@
-"""Starts etcd, the API server, the controllers and the scheduler, with three machines that exist only in the API."""
+"""Starts etcd, the API server, the controllers and the scheduler."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ from .api import NAMESPACE, Api, RefusedError
 from .system import TrialError, call, in_background, wait_for
 
 MACHINES = ["machine-a", "machine-b", "machine-c"]
+SERVICES = "10.96.0.0/24"
 CONTROLLERS = (
     "statefulset,deployment,replicaset,job,disruption,serviceaccount,garbagecollector,endpointslice,"
     "persistentvolume-binder,pvc-protection"
@@ -27,18 +28,19 @@ def start(folder: Path, port: int) -> Api:
     (home / "tokens.csv").write_text(f"{token},trial,1,system:masters\n")
     call("openssl", "genrsa", "-out", home / "accounts.key", "2048")
     server, store, peer = f"https://127.0.0.1:{port}", f"http://127.0.0.1:{port + 1}", f"http://127.0.0.1:{port + 2}"
-    _serve(
+    serve(
         folder,
         f"etcd --data-dir etcd --listen-client-urls {store} --advertise-client-urls {store} --listen-peer-urls {peer} "
         f"--initial-advertise-peer-urls {peer} --initial-cluster default={peer}",
     )
-    _serve(
+    serve(
         folder,
         f"kube-apiserver --etcd-servers {store} --bind-address 127.0.0.1 --advertise-address 127.0.0.1 "
         f"--secure-port {port} --endpoint-reconciler-type none --cert-dir . --token-auth-file tokens.csv "
         "--authorization-mode RBAC --service-account-key-file accounts.key "
         f"--service-account-signing-key-file accounts.key --service-account-issuer {server} "
-        "--service-cluster-ip-range 10.96.0.0/24 --disable-admission-plugins TaintNodesByCondition",
+        f"--service-cluster-ip-range {SERVICES} --disable-admission-plugins TaintNodesByCondition "
+        "--kubelet-preferred-address-types InternalIP",
     )
     certificate = home / "apiserver.crt"
     api = wait_for("the API server", lambda: _connect(port, certificate, token))
@@ -49,20 +51,25 @@ def start(folder: Path, port: int) -> Api:
     for variable in ("HELM_CACHE_HOME", "HELM_CONFIG_HOME", "HELM_DATA_HOME", "KUBECACHEDIR"):
         os.environ[variable] = str(home / "helm")
     client = "--kubeconfig kubeconfig --secure-port 0 --leader-elect=false"
-    _serve(folder, f"kube-controller-manager {client} --controllers {CONTROLLERS} --pvclaimbinder-sync-period 2s")
-    _serve(folder, f"kube-scheduler {client}")
+    serve(folder, f"kube-controller-manager {client} --controllers {CONTROLLERS} --pvclaimbinder-sync-period 2s")
+    serve(folder, f"kube-scheduler {client}")
 
     labels = {"pod-security.kubernetes.io/enforce": "restricted"}
     api.send("POST", "namespaces", {"metadata": {"name": NAMESPACE, "labels": labels}})
-    room = {"cpu": "64", "memory": "256Gi", "ephemeral-storage": "1Ti", "pods": "110"}
-    for name in MACHINES:
-        metadata = {"name": name, "labels": {"kubernetes.io/hostname": name}}
-        api.send("POST", "nodes", {"metadata": metadata, "status": {"capacity": room, "allocatable": room}})
     wait_for("the controllers", lambda: api.items("serviceaccounts"))
     return api
 
 
-def _serve(folder: Path, command: str) -> None:
+def add_machines(api: Api) -> None:
+    """Adds three machines that exist only in the API."""
+    room = {"cpu": "64", "memory": "256Gi", "ephemeral-storage": "1Ti", "pods": "110"}
+    for name in MACHINES:
+        metadata = {"name": name, "labels": {"kubernetes.io/hostname": name}}
+        api.send("POST", "nodes", {"metadata": metadata, "status": {"capacity": room, "allocatable": room}})
+
+
+def serve(folder: Path, command: str) -> None:
+    """Runs a server beside the kubeconfig. The trial fails if it exits."""
     words = command.split()
     log = folder / "logs" / f"{words[0]}.log"
 

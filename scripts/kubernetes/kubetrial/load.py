@@ -5,22 +5,21 @@ from __future__ import annotations
 import http.client
 import itertools
 import json
-import random
+import socket
 import subprocess
 import threading
 import time
 from abc import ABC, abstractmethod
+from collections.abc import Callable
 from pathlib import Path
 
-from .names import NameServer
-from .system import in_background, require, wait_for
-
-PAUSE_SECONDS = 0.05
-# How long kube-proxy still sends connections to a pod that has left its Service.
-PROXY_LAG_SECONDS = 3
+from .system import TrialError, in_background, require, wait_for
 
 
 class Load(ABC):
+    # Between two orders. A trial on a slow machine raises it.
+    pause_seconds = 0.05
+
     def __init__(self, name: str, participant: str, symbols: list[str]) -> None:
         self.name = name
         self.participant = participant
@@ -29,6 +28,7 @@ class Load(ABC):
         self._times: list[float] = []
         self._symbols = symbols
         self._stopping = threading.Event()
+        self._expects_outage = False
         self._thread = in_background(self._send_all)
 
     @abstractmethod
@@ -43,6 +43,10 @@ class Load(ABC):
         times = list(self._times)
         return max(later - earlier for earlier, later in zip(times, times[1:]) if later > since)
 
+    def expect_outage(self) -> None:
+        """From now on, the first order that fails ends this client, and is no error."""
+        self._expects_outage = True
+
     def stop(self) -> None:
         self._stopping.set()
         wait_for(f"the last order of the {self.name} client", lambda: not self._thread.is_alive())
@@ -50,23 +54,30 @@ class Load(ABC):
     def _send_all(self) -> None:
         for number, symbol in enumerate(itertools.cycle(self._symbols)):
             own_id = f"{self.name}-{number}"
-            self._send(symbol, own_id)
+            try:
+                self._send(symbol, own_id)
+            except (TrialError, OSError, ValueError):
+                if self._expects_outage:
+                    return
+                raise
             self.acknowledged.append(own_id)
             self._times.append(time.monotonic())
-            if self._stopping.wait(PAUSE_SECONDS):
+            if self._stopping.wait(self.pause_seconds):
                 return
 
 
 class BinaryLoad(Load):
-    """One `tally shell` in a client's pod. It stays connected while all members change their addresses."""
+    """One `tally shell`, run with the prefix `enter`. It stays connected while all members change their addresses."""
 
-    def __init__(self, enter: list[str], log: Path, participant: str, symbols: list[str], *gateway: str) -> None:
-        self._log = log
-        with log.open("w") as errors:
-            command = [*enter, "tally", "shell", "--as", participant, "--timeout", "120", *gateway]
+    def __init__(
+        self, name: str, participant: str, symbols: list[str], enter: list[str], logs: Path, *options: str
+    ) -> None:
+        self._log = logs / f"client-{name}.log"
+        with self._log.open("w") as errors:
+            command = [*enter, "tally", "shell", "--as", participant, "--timeout", "120", *options]
             pipe = subprocess.PIPE
             self._shell = subprocess.Popen(command, stdin=pipe, stdout=pipe, stderr=errors, text=True, bufsize=1)
-        super().__init__("TLS" if gateway else "binary", participant, symbols)
+        super().__init__(name, participant, symbols)
 
     def _send(self, symbol: str, own_id: str) -> None:
         assert self._shell.stdin and self._shell.stdout
@@ -80,13 +91,20 @@ class BinaryLoad(Load):
 
 
 class HttpLoad(Load):
-    """Calls any ready gateway of the Service, and repeats a request whose outcome is unknown."""
+    """Repeats a request whose outcome is unknown. `connect` returns a connection to any ready gateway, or None."""
 
-    def __init__(self, names: NameServer, host: str, token: str, participant: str, symbols: list[str]) -> None:
-        self._names = names
-        self._host = host
+    def __init__(
+        self,
+        name: str,
+        participant: str,
+        symbols: list[str],
+        connect: Callable[[], socket.socket | None],
+        host: str,
+        token: str,
+    ) -> None:
+        self._connect = connect
         self._headers = {"Host": f"{host}:8080", "Authorization": f"Bearer {token}"}
-        super().__init__("http", participant, symbols)
+        super().__init__(name, participant, symbols)
 
     def _send(self, symbol: str, own_id: str) -> None:
         order = {
@@ -101,16 +119,15 @@ class HttpLoad(Load):
             status, text = self._post(f"/api/v1/assets/{symbol}/orders/makeOrder", json.dumps(order))
             if status == 200:
                 return
-            require(status in (0, 503, 504), f"{own_id} got {status}: {text}")
-            time.sleep(PAUSE_SECONDS)
+            require(status in (0, 503, 504) and not self._expects_outage, f"{own_id} got {status}: {text}")
+            time.sleep(self.pause_seconds)
 
     def _post(self, path: str, body: str) -> tuple[int, str]:
-        addresses = self._names.resolve(self._host, PROXY_LAG_SECONDS)
-        if not addresses:
-            return 0, "no gateway is ready"
-        connection = http.client.HTTPConnection(random.choice(addresses), 8080, timeout=1)
+        connection = http.client.HTTPConnection("gateway")
         try:
-            connection.connect()
+            connection.sock = self._connect()
+            if not connection.sock:
+                return 0, "no gateway is ready"
             connection.sock.settimeout(15)
             connection.request("POST", path, body, self._headers)
             response = connection.getresponse()

@@ -15,6 +15,10 @@ _numbers = itertools.count(1)
 def start() -> None:
     # `ip netns` keeps its names in /run. This mount is private to the trial.
     call("mount", "-t", "tmpfs", "trial", "/run")
+    add_bridge()
+
+
+def add_bridge() -> None:
     _ip(
         [],
         "link set lo up",

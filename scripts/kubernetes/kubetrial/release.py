@@ -10,7 +10,7 @@ from pathlib import Path
 
 from . import names, probes
 from .api import Api, Json, is_ready
-from .kubelet import Kubelet
+from .kubelet import Machines
 from .system import CHECKOUT, call, in_background, wait_for
 
 # With this name, the variables that Kubernetes makes for Services would look like a node's settings.
@@ -20,9 +20,9 @@ HERE = CHECKOUT / "scripts/kubernetes"
 
 
 class Release:
-    def __init__(self, api: Api, kubelet: Kubelet, folder: Path) -> None:
+    def __init__(self, api: Api, machines: Machines, folder: Path) -> None:
         self._api = api
-        self._kubelet = kubelet
+        self._machines = machines
         self._folder = folder
         self._options: list[str] = []
 
@@ -32,7 +32,7 @@ class Release:
         self._secret(f"{NAME}-operator", {"operator.key": self._new_key("operator")})
         self._secret(f"{NAME}-tls", self._new_key_store())
         public = re.findall("[0-9a-f]{64}", self.tally_here("keys", "show", self._folder / "operator.key"))[0]
-        files = [f"--values={file}" for file in [HERE / "trial-values.yaml", *values]]
+        files = [f"--values={file}" for file in values]
         self._options = [*files, f"--set=shards={shards}", f"--set-string=keys.bootstrap[0]={public}"]
         self._helm("install", *self._options)
 
@@ -52,7 +52,7 @@ class Release:
             wanted["app.kubernetes.io/component"] = component
         if shard is not None:
             wanted["tallystick.org/shard"] = str(shard)
-        return [pod for pod in self._kubelet.listed if wanted.items() <= pod["metadata"].get("labels", {}).items()]
+        return [pod for pod in self._machines.listed if wanted.items() <= pod["metadata"].get("labels", {}).items()]
 
     def await_ready(self) -> None:
         def is_settled() -> bool:
@@ -72,25 +72,23 @@ class Release:
 
         return wait_for("a leader" if leads else "a follower", look)
 
-    def enter(self, pod: Json) -> list[str]:
-        return self._kubelet.running(pod).sandboxes[pod["spec"]["containers"][0]["name"]].enter()
-
     def tally(self, *words: str, text: str = "") -> str:
         """Runs a command in the terminal's pod."""
-        return call(*self.enter(next(filter(is_ready, self.pods("terminal")))), "tally", *words, text=text)
+        return call(*self._machines.enter(next(filter(is_ready, self.pods("terminal")))), "tally", *words, text=text)
 
     def tally_here(self, *words: object) -> str:
         return call(self._folder / "build/bin/tally", "-J-XX:TieredStopAtLevel=1", *words)
 
     def start_client(self, name: str, labels: Json) -> Json:
-        """A pod like the terminal's that is no part of the release."""
-        spec = copy.deepcopy(self.pods("terminal")[0]["spec"])
-        self._api.send("POST", "pods", {"metadata": {"name": name, "labels": labels}, "spec": spec})
+        """A pod like the terminal's that is no part of the release. It is created only once."""
+        if all(pod["metadata"]["name"] != name for pod in self._machines.listed):
+            spec = copy.deepcopy(self.pods("terminal")[0]["spec"])
+            self._api.send("POST", "pods", {"metadata": {"name": name, "labels": labels}, "spec": spec})
         return self.await_pod(name)
 
     def await_pod(self, name: str, not_uid: str = "") -> Json:
         def look() -> Json | None:
-            named = [pod for pod in self._kubelet.listed if pod["metadata"]["name"] == name]
+            named = [pod for pod in self._machines.listed if pod["metadata"]["name"] == name]
             return next((pod for pod in named if is_ready(pod) and pod["metadata"]["uid"] != not_uid), None)
 
         return wait_for(f"{name} to be ready", look)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import json
 import os
+import random
+import socket
 import sys
 import time
 from collections import Counter
@@ -12,13 +14,15 @@ from pathlib import Path
 
 from . import control_plane, names, network, probes, volumes
 from .api import Api, Json, RefusedError, is_ready
-from .kubelet import Kubelet
+from .kubelet import Kubelet, Machines
 from .load import BinaryLoad, HttpLoad, Load
-from .release import BINARY_GATEWAY, NAME, Release
+from .release import BINARY_GATEWAY, HERE, NAME, Release
 from .system import TrialError, call, in_background, require, wait_for
 
 ROW = "{:<44} {:>7} {:>9} {:>9} {:>9}  {}"
 GATEWAY = f"{NAME}-gateway.{names.DOMAIN}"
+# How long kube-proxy still sends connections to a pod that has left its Service.
+PROXY_LAG_SECONDS = 3
 
 
 def run(folder: Path, port: int, shards: int, values: list[Path]) -> None:
@@ -26,12 +30,11 @@ def run(folder: Path, port: int, shards: int, values: list[Path]) -> None:
     (folder / "logs").mkdir()
     network.start()
     api = control_plane.start(folder, port)
+    control_plane.add_machines(api)
     kubelet = Kubelet(api, folder)
     trial = Trial(api, kubelet, folder, shards)
-    print(ROW.format("", "", "longest", "silence", "", "").rstrip())
-    print(ROW.format("step", "took", "binary", "HTTP", "TLS", "").rstrip(), flush=True)
     try:
-        trial.step("install the chart", lambda: trial.install(values))
+        trial.step("install the chart", lambda: trial.install([HERE / "trial-values.yaml", *values]))
         trial.step("make the first trade", trial.trade)
         trial.step("ask each gateway for the seal", trial.ask_for_seal)
         trial.step("call from a pod without the client's label", trial.call_as_stranger)
@@ -53,14 +56,16 @@ def run(folder: Path, port: int, shards: int, values: list[Path]) -> None:
 
 
 class Trial:
-    def __init__(self, api: Api, kubelet: Kubelet, folder: Path, shards: int) -> None:
+    def __init__(self, api: Api, machines: Machines, folder: Path, shards: int) -> None:
         self._api = api
-        self._kubelet = kubelet
+        self._machines = machines
         self._folder = folder
-        self._release = Release(api, kubelet, folder)
+        self._release = Release(api, machines, folder)
         self._symbols = [f"ABC{shard}" for shard in range(shards)]
         self._shard = shards - 1
         self._loads: list[Load] = []
+        print(ROW.format("", "", "longest", "silence", "", "").rstrip())
+        print(ROW.format("step", "took", "binary", "HTTP", "TLS", "").rstrip(), flush=True)
 
     def step(self, title: str, work: Callable[[], str | None]) -> None:
         began = time.monotonic()
@@ -69,16 +74,16 @@ class Trial:
         self._release.await_ready()
         for load in self._loads:
             load.await_more()
-        require(not self._kubelet.mishaps, "; ".join(self._kubelet.mishaps))
+        require(not self._machines.mishaps, "; ".join(self._machines.mishaps))
         silences = [f"{load.longest_silence(began):.2f} s" for load in self._loads if is_under_load] or [""] * 3
         print(ROW.format(title, f"{time.monotonic() - began:.0f} s", *silences, note or "").rstrip(), flush=True)
 
     def install(self, values: list[Path]) -> str:
         self._release.install(len(self._symbols), values)
         machines = {pod["spec"]["nodeName"] for pod in self._release.pods("node", self._shard)}
-        require(len(machines) == 3, f"the members share machines: {machines}")
+        require(len(machines) == self._machines.count, f"the members share machines: {machines}")
         # A process exits if the setup Job has not registered its key yet.
-        mishaps = self._kubelet.mishaps
+        mishaps = self._machines.mishaps
         early = [each for each in mishaps if "exited with 1:" in each and not each.startswith(f"{NAME}-shard-")]
         mishaps[:] = [each for each in mishaps if each not in early]
         return f"{sum(map(is_ready, self._release.pods()))} pods are ready, after {len(early)} restarts"
@@ -107,8 +112,8 @@ class Trial:
         return "each has a checkpoint"
 
     def call_as_stranger(self) -> str:
-        enter = self._release.enter(self._release.start_client("stranger", {}))
-        wait_for("the gateway's name", lambda: self._kubelet.names.resolve(GATEWAY, names.CACHE_SECONDS))
+        enter = self._machines.enter(self._release.start_client("stranger", {}))
+        wait_for("the gateway's name", lambda: self._machines.resolve(GATEWAY, names.CACHE_SECONDS))
         call(*enter, "bash", "-c", f"exec 3<>/dev/tcp/{GATEWAY}/8080", seconds=30)
         try:
             call(*enter, "tally", "instrument", "list", "--shard=0", "--timeout=3")
@@ -118,15 +123,15 @@ class Trial:
         raise TrialError("the network policy let a stranger in")
 
     def start_load(self) -> None:
-        enter = self._release.enter(self._release.start_client("client", {"tallystick.org/client": NAME}))
+        enter = self._machines.enter(self._release.start_client("client", {"tallystick.org/client": NAME}))
         token = self._release.tally("gateway", "token", "new", "BOB").strip()
-        stranger = self._release.enter(self._release.await_pod("stranger"))
+        stranger = self._machines.enter(self._release.start_client("stranger", {}))
         call(*stranger, "tee", "/data/tls.pem", text=(self._folder / "tls.pem").read_text())
         gateway = [f"--gateway=tls://{BINARY_GATEWAY}:9880", "--tls-ca=/data/tls.pem"]
         self._loads = [
-            BinaryLoad(enter, self._folder / "logs/client.log", "ALICE", self._symbols),
-            HttpLoad(self._kubelet.names, GATEWAY, token, "BOB", self._symbols),
-            BinaryLoad(stranger, self._folder / "logs/stranger.log", "CAROL", self._symbols, *gateway),
+            BinaryLoad("binary", "ALICE", self._symbols, enter, self._folder / "logs"),
+            HttpLoad("http", "BOB", self._symbols, self._connect, GATEWAY, token),
+            BinaryLoad("TLS", "CAROL", self._symbols, stranger, self._folder / "logs", *gateway),
         ]
 
     def delete(self, leads: bool, **options: int) -> str:
@@ -142,7 +147,7 @@ class Trial:
         self._api.send("DELETE", f"pods/{pod['metadata']['name']}")
         note = self._await_return(pod)
         require(volumes.folder_of(self._api, claim) != lost, "the pod has its old volume")
-        log = self._kubelet.running(self._release.await_pod(pod["metadata"]["name"])).log("node")
+        log = self._machines.log(self._release.await_pod(pod["metadata"]["name"]))
         require("reseed" in log.read_text(), f"the node did not reseed itself: see {log}")
         return f"{note}, reseeded"
 
@@ -217,6 +222,10 @@ class Trial:
         self._release.tally("cluster", "open")
         self._release.tally(*order)
         return "closed until it was opened"
+
+    def _connect(self) -> socket.socket | None:
+        addresses = self._machines.resolve(GATEWAY, PROXY_LAG_SECONDS)
+        return socket.create_connection((random.choice(addresses), 8080), timeout=1) if addresses else None
 
     def _await_same_events(self, shard: int) -> float:
         nodes = self._release.pods("node", shard)

@@ -38,7 +38,7 @@ def call(*command: object, text: str = "", seconds: float = 300) -> str:
     return done.stdout
 
 
-def wait_for(what: str, look: Callable[[], T | None], seconds: float = 300) -> T:
+def wait_for(what: str, look: Callable[[], T | None], seconds: float = 300, pause: float = 0.5) -> T:
     """Polls until `look` gives something true."""
     deadline = time.monotonic() + seconds
     while True:
@@ -48,7 +48,7 @@ def wait_for(what: str, look: Callable[[], T | None], seconds: float = 300) -> T
         if found:
             return found
         require(time.monotonic() < deadline, f"waited {seconds} s for {what}")
-        time.sleep(0.5)
+        time.sleep(pause)
 
 
 def in_background(work: Callable[[], object]) -> threading.Thread:

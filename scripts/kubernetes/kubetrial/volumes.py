@@ -9,8 +9,17 @@ from pathlib import Path
 from .api import NAMESPACE, Api, Json, RefusedError
 from .system import call
 
+ANY_MACHINE = {"key": "kubernetes.io/hostname", "operator": "Exists"}
 
-def provision(api: Api, folder: Path, claim: Json) -> None:
+
+def provision(api: Api, folder: Path, pods: list[Json]) -> None:
+    """Gives each claim a local volume, if one of the pods is not scheduled yet."""
+    if any("nodeName" not in pod["spec"] for pod in pods):
+        for claim in api.items("persistentvolumeclaims"):
+            _provision(api, folder, claim)
+
+
+def _provision(api: Api, folder: Path, claim: Json) -> None:
     name = f"{claim['metadata']['name']}-{claim['metadata']['uid'][:8]}"
     if (folder / name).exists():
         return
@@ -20,7 +29,8 @@ def provision(api: Api, folder: Path, claim: Json) -> None:
         "capacity": claim["spec"]["resources"]["requests"],
         "accessModes": claim["spec"]["accessModes"],
         "storageClassName": claim["spec"].get("storageClassName", ""),
-        "hostPath": {"path": str(folder / name)},
+        "local": {"path": str(folder / name)},
+        "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [ANY_MACHINE]}]}},
         "claimRef": {"namespace": NAMESPACE, "name": claim["metadata"]["name"], "uid": claim["metadata"]["uid"]},
     }
     api.send("POST", "persistentvolumes", {"metadata": {"name": name}, "spec": spec})
@@ -28,7 +38,7 @@ def provision(api: Api, folder: Path, claim: Json) -> None:
 
 def folder_of(api: Api, claim: str) -> Path:
     volume = api.send("GET", f"persistentvolumeclaims/{claim}")["spec"]["volumeName"]
-    return Path(api.send("GET", f"persistentvolumes/{volume}")["spec"]["hostPath"]["path"])
+    return Path(api.send("GET", f"persistentvolumes/{volume}")["spec"]["local"]["path"])
 
 
 def read(api: Api, kind: str, name: str, key: str | None = None) -> dict[str, bytes]:
