@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Prints a folder with the programs that `lint` or `trial` needs. It installs them under target/ where they are missing
-# or out of date: promtool from Debian's package, and the others with micromamba. Without micromamba or apt-get, they
-# must be on the PATH.
+# Prints a folder with the programs that `lint`, `trial` or `guest` needs. It installs them under target/ where they are
+# missing or out of date: promtool from Debian's package, and the others with micromamba. Without micromamba or
+# apt-get, they must be on the PATH.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
@@ -14,7 +14,11 @@ case ${1:-} in
         packages=(kubernetes-helm=4.2.0 kubernetes-server=1.34.3 etcd bubblewrap)
         programs=(helm kube-apiserver kube-controller-manager kube-scheduler etcd bwrap)
         ;;
-    *) echo "usage: $0 lint|trial" >&2 && exit 2 ;;
+    guest)
+        packages=(kubernetes-helm=4.2.0 kubernetes=1.34.3 etcd coredns docker-compose=5.5.1)
+        programs=(helm kubectl kubelet kube-{apiserver,controller-manager,scheduler,proxy} etcd coredns docker-compose)
+        ;;
+    *) echo "usage: $0 lint|trial|guest" >&2 && exit 2 ;;
 esac
 tools=$PWD/target/kubernetes/$1-tools
 

@@ -1,0 +1,1 @@
+"""Trials of what Tallystick ships, in a guest with its own kernel. See docs/internals/guest.md."""
