@@ -214,7 +214,7 @@ public final class DataCheck {
                         shortLog(noted, end, logEnd, events) + " The accepted loss was after position "
                                 + config.acceptLoss() + ", which is a different one");
             case LOSS_ACCEPTED -> acceptLoss(noted, logEnd);
-            case TORN_TAIL -> mend("log", logEnd);
+            case TORN_TAIL -> mend("the log's recording", logEnd);
             case FINE -> checkAcceptance(end);
         }
         if (verdict.log() != MarkVerdict.Log.LOSS_ACCEPTED) {
@@ -281,14 +281,14 @@ public final class DataCheck {
         end.repair(catalog, null);
         boolean isCut =
                 end.recording().isStopped() && end.position() < end.recording().stopPosition();
-        notes.add("the " + what + "'s recording ends at " + end.position()
+        notes.add(what + " ends at " + end.position()
                 + (isCut ? ", its archive had noted " + end.recording().stopPosition() : ", followed by a torn write")
                 + (end.damage() == null ? "" : " (" + end.damage() + ")") + ": fixed");
     }
 
     private void judgeEvents(StoredEvents events, long snapshotEvents) {
         if (events.exist() && events.end().isTorn()) {
-            mend("event stream", events.end());
+            mend("the event stream's recording", events.end());
         }
         if (events.exist()) {
             events.end().restoreLengths(reliedEventPosition());
@@ -376,7 +376,7 @@ public final class DataCheck {
             if (!recording.isStopped() && !recording.equals(log) && !recording.equals(eventRecording)) {
                 RecordingEnd end = RecordingEnd.find(recording, recording.startPosition(), frames -> {});
                 if (end.isTorn()) {
-                    mend("archive's recording " + recording.id(), end);
+                    mend("the archive's recording " + recording.id(), end);
                 }
             }
         }
