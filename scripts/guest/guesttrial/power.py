@@ -18,7 +18,7 @@ from . import manual, units
 from .guest import Guest, step
 
 VENUE = f"{units.HOME}/venue"
-TALLY = f"cd {units.HOME} && runuser -u tallystick -- tally"
+TALLY = f"{units.AS_OWNER}\ntally"
 SMALL = "fix=off binary=off export=off feeds=1"
 
 
@@ -40,6 +40,7 @@ def run_without_sync(guest: Guest) -> None:
     """The control: a trial that sees no loss here would prove nothing."""
     venue = Venue(guest)
     step("start a node with durability=memory", lambda: venue.start(f"{SMALL} backup=off seal=off durability=memory"))
+    step("write its first files to the disk", lambda: guest.run("sync"))
     step("cut the power at a random moment", lambda: venue.cut(venue.await_any_moment))
     step("start, and accept a loss if asked", venue.accept_loss)
     step("miss an acknowledged order", venue.require_loss)
@@ -119,7 +120,9 @@ class Venue:
     def verify(self) -> str:
         self._guest.run(f"systemctl stop tallystick.target {units.SERVICES}")
         folders = " ".join(f"--dir venue/{each}" for each in ("node-0", "node-1", "node-2", "backup"))
-        return self._guest.run(f"{TALLY} log verify {folders} --seal venue/seal").splitlines()[-1]
+        report = self._guest.run(f"{TALLY} log verify {folders} --seal venue/seal")
+        (self._guest.folder / "verify.txt").write_text(report)
+        return report.splitlines()[-1]
 
     def _acknowledged(self) -> int:
         return sum(len(load.acknowledged) for load in self._loads)

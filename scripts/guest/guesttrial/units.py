@@ -10,6 +10,7 @@ from . import logs, manual
 from .guest import Guest, step
 
 HOME = "/var/lib/tallystick"
+AS_OWNER = f'cd {HOME}\ntally() {{ runuser -u tallystick -- tally "$@"; }}'
 SERVICES = "'tallystick-*.service'"
 STOPPED = ["tallystick-node-0.service", "tallystick-http-0.service"]
 # The units' own one and two minutes would be five and ten under emulation.
@@ -31,13 +32,13 @@ def install(guest: Guest) -> str:
         guest.run(f"{setting} | install -D -m 644 /dev/stdin /etc/systemd/system/{unit}.d/trial.conf")
     guest.run("\n".join(manual.INSTALL_UNITS))
     note = await_parts(guest, list_parts(guest))
-    guest.run(f"cd {HOME} && tally venue status")
+    guest.run(f"{AS_OWNER}\ntally venue status")
     return note
 
 
 def list_parts(guest: Guest) -> list[str]:
     """Returns the addresses of the parts' probes, and keeps them for the next boots."""
-    targets = guest.run(f"cd {HOME} && [[ -s /root/targets ]] || tally venue targets >/root/targets; cat /root/targets")
+    targets = guest.run(f"{AS_OWNER}\n[[ -s /root/targets ]] || tally venue targets >/root/targets; cat /root/targets")
     return [address for group in json.loads(targets) for address in group["targets"]]
 
 
@@ -68,7 +69,7 @@ def check_sandbox(guest: Guest) -> str:
 
 
 def first_trade(guest: Guest) -> None:
-    script = [f"cd {HOME}", *manual.FIRST_TRADE[2:], "declare -p ALICE BOB >/root/tokens"]
+    script = [AS_OWNER, *manual.FIRST_TRADE[2:], "declare -p ALICE BOB >/root/tokens"]
     printed = guest.run("\n".join(script))
     require(printed.endswith("\n".join([*manual.FIRST_TRADE_OUTPUT, ""])), f"the manual's trade printed:\n{printed}")
 
