@@ -169,5 +169,10 @@ has 0 'source: keys$' compose-gateway
 docker-compose --file compose.yaml config | sed -n '/^  binary:/,/^  [a-z]/p' >"$out/compose-binary.yaml"
 has 1 'host_ip: 127.0.0.1' compose-binary
 has 0 'source: .*keys$\|allow-plain' compose-binary
+cp compose.yaml "$out/compose.yaml"
+has 2 '^ *sync ' compose
+
+# Its start fails if the manual has lost a block of commands that the trials run.
+scripts/guest/trial --help >/dev/null
 
 sed -n 's/^ *\(args\|command\): \(\[".*\]\)$/\2/p' "$out"/{default,all,least,takeover}.yaml compose.yaml | sort -u >"$out/commands.jsonl"
