@@ -65,7 +65,7 @@ part namespaces 3 'benchmarks of a cluster in network namespaces, directly and o
     scripts/bench-namespaces.sh $out/namespaces "'rtt --rate 2000 --rounds 1'"
 part kubernetes 17 'the Helm chart on a real API server (root, micromamba)' \
     'mvn -B package -DskipTests && scripts/kubernetes/trial'
-part guest 80 'systemd, Docker, power cuts and a kubelet, in a QEMU guest (root, QEMU, mmdebstrap, micromamba)' \
+part guest 70 'systemd, Docker, power cuts and a kubelet, in a QEMU guest (root, QEMU, mmdebstrap, micromamba)' \
     'mvn -B package -DskipTests && scripts/guest/trial'
 
 list() {
