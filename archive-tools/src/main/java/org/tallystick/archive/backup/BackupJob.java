@@ -209,7 +209,7 @@ public final class BackupJob {
                 result = add(node);
             } catch (NodeLostException | UncheckedIOException e) {
                 source.disconnect();
-                lost += e instanceof NodeLostException ? 1 : 0;
+                lost += isLost(e) ? 1 : 0;
                 problems.add(e.getMessage());
                 isHopeless = false;
             } catch (StorageException e) {
@@ -231,6 +231,10 @@ public final class BackupJob {
             }
         }
         return new Round(best, problems, isHopeless, best == null && lost > 0 && lost == problems.size());
+    }
+
+    private static boolean isLost(RuntimeException failure) {
+        return failure instanceof NodeLostException;
     }
 
     private Result add(NodeSource node) throws IOException {
