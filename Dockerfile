@@ -1,7 +1,7 @@
 # An image of the archive that `mvn package` leaves; docs/operating/install.md tells how to build and run it.
 FROM eclipse-temurin:17-jdk
 # target/ may also hold archives of other versions.
-ARG VERSION=0.4.0
+ARG VERSION=0.5.0
 ADD target/tallystick-${VERSION}.tar.gz /opt/
 # A new Docker volume takes its owner from the folder that it covers.
 RUN ln -s /opt/tallystick-${VERSION}/bin/tally /usr/local/bin/tally \

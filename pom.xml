@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.tallystick</groupId>
     <artifactId>tallystick-bom</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
     <relativePath>bom</relativePath>
   </parent>
 

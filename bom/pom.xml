@@ -4,7 +4,7 @@
 
   <groupId>org.tallystick</groupId>
   <artifactId>tallystick-bom</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
 
   <name>tallystick-bom</name>

@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.16)
-project(Tallystick VERSION 0.4.0 DESCRIPTION "C++ client of the Tallystick exchange" LANGUAGES CXX)
+project(Tallystick VERSION 0.5.0 DESCRIPTION "C++ client of the Tallystick exchange" LANGUAGES CXX)
 
 option(TALLYSTICK_TESTS "Build the client's tests" OFF)
 set(TALLYSTICK_CODECS "" CACHE PATH "Generated codecs; by default those of the archive or of the Maven build")

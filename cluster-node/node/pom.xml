@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.tallystick</groupId>
     <artifactId>tallystick-cluster-node</artifactId>
-    <version>0.4.0</version>
+    <version>0.5.0</version>
   </parent>
 
   <artifactId>tallystick-node</artifactId>
