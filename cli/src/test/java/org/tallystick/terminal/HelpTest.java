@@ -1,6 +1,8 @@
 package org.tallystick.terminal;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -44,6 +46,33 @@ final class HelpTest {
                                     own.startsWith(listed.substring(0, listed.length() - 1)),
                                     () -> name(entry.getValue()) + ": " + listed + " / " + own);
                         })));
+    }
+
+    @Test
+    void shouldListEveryCommandUnderOneTaskAndBeginWithTheDemo() {
+        CommandLine tally = Tally.commandLine();
+        for (CommandLine group : List.of(tally, tally.getSubcommands().get("bench"))) {
+            List<String> list = commandList(group);
+
+            assertTrue(list.get(0).matches(" [A-Z].*:"), list::toString);
+            assertFalse(list.contains(" Other:"), list::toString);
+            assertEquals(
+                    group.getSubcommands().keySet().stream().sorted().toList(),
+                    list.stream()
+                            .filter(line -> line.matches("  \\w.*"))
+                            .map(line -> line.strip().split(" ")[0])
+                            .sorted()
+                            .toList());
+        }
+        assertTrue(commandList(tally).get(1).startsWith("  demo "));
+    }
+
+    private static List<String> commandList(CommandLine group) {
+        return help(group).stream()
+                .dropWhile(line -> !"Commands:".equals(line))
+                .skip(1)
+                .takeWhile(line -> !line.isEmpty())
+                .toList();
     }
 
     /** The line of a command in the list, and those that go on with it. */

@@ -39,6 +39,7 @@ public final class HelpLayout {
         usage.sectionMap()
                 .put(UsageMessageSpec.SECTION_KEY_DESCRIPTION, help -> lines(wrapped(paragraphs, usage.width())));
         usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_FOOTER, help -> lines(List.of(usage.footer())));
+        CommandList.applyTo(command);
         command.getSubcommands().values().forEach(HelpLayout::apply);
     }
 
