@@ -25,7 +25,12 @@ SBE_HEADER = struct.Struct("<4H")
 AERON_HEADER = struct.Struct("<iBBH8xi12x")
 BUNDLE_HEADER = SBE_HEADER.pack(1, 52, 710, 2)
 MAX_BUNDLE_COUNT, MAX_MESSAGE_LENGTH = 64, 1024
-ROWS_HEADER, RULES_OF_ROWS = SBE_HEADER.pack(20, 53, 710, 3), 4
+PLAIN_ROWS, MARKED_ROWS = (SBE_HEADER.pack(20, 53, 710, version) for version in (3, 4))
+# The first version of the rules that takes rows with each header.
+RULES_OF_ROWS = {PLAIN_ROWS: 4, MARKED_ROWS: 5}
+# The flag that an option stands for in a new order.
+ORDER_FLAGS = dict(postOnly="postOnly", shortSale="shortSale")
+ORDER_MARKS = dict(byOrderId="mmp", totalQuantity="keepOnDisconnect")
 ROW_MESSAGES = dict(CANCEL="OrderCancelRequest", REPLACE="OrderCancelReplaceRequest", REDUCE="OrderReduceRequest")
 TIMES_IN_FORCE = dict(goodTillCancel="GTC", immediateOrCancel="IOC", fillOrKill="FOK")
 # The template of a frame's header, and its format.
@@ -199,20 +204,20 @@ def unbundled(data):
     return [message[:length] for length, message in messages]
 
 
-def row_command(schema, header, row):
+def row_command(schema, header, row, order_flags):
     """Returns the message that a row stands for, or None if the row is damaged."""
     kind, options, quantity = row["rowKind"], row["options"], row["quantity"]
     values = dict(row, header=header, instrumentId=row["rowInstrumentId"], orderQty=quantity, reduceQty=quantity)
     times = [TIMES_IN_FORCE[option] for option in options if option in TIMES_IN_FORCE]
-    flags = [option for option in options if option in ("postOnly", "shortSale")]
     if kind in ("BUY", "SELL"):
+        flags = [order_flags[option] for option in options if option in order_flags]
         if len(times) > 1 or len(times + flags) < len(options):
             return None
         values.update(clOrdId=row["id"], side=kind, ordType="LIMIT", timeInForce=(times or ["DAY"])[0], flags=flags)
         return schema.make("NewOrderSingle", values)
     is_total = "totalQuantity" in options
     has_surplus = kind != "REPLACE" and (is_total or row["price"] is not None)
-    if kind is None or times or flags or has_surplus or (kind == "CANCEL" and quantity is not None):
+    if kind is None or times or ORDER_FLAGS.keys() & options or has_surplus or (kind == "CANCEL" and quantity is not None):
         return None
     values["orderId" if "byOrderId" in options else "origClOrdId"] = row["id"]
     values.update(kind=kind, quantityMeaning="TOTAL" if is_total else "OPEN", origClOrdText="", clOrdText="")
@@ -225,27 +230,29 @@ def expanded(schema, data):
     if rest or not 1 <= count <= 30 or data[28:32] != struct.pack("<2H", 32, count):
         return None
     rows, _ = schema.decode(data)
+    header = dict(token="***", clientSeq=None, transactTime=None, sessionId=rows["sessionId"])
+    order_flags = {**ORDER_FLAGS, **ORDER_MARKS} if data.startswith(MARKED_ROWS) else ORDER_FLAGS
     messages = [
-        row_command(schema, dict(token="***", clientSeq=seq, transactTime=None, sessionId=rows["sessionId"]), row)
+        row_command(schema, dict(header, clientSeq=seq), row, order_flags)
         for seq, row in enumerate(rows["rows"], rows["firstClientSeq"])
     ]
     return messages if all(messages) else None
 
 
 @functools.lru_cache(maxsize=None)
-def first_position_of_rows(folder, schemas):
-    """The log position from which on the rules take rows; 0 if no event tells of older rules."""
+def first_position_of_rules(folder, schemas, version):
+    """The first log position under this version of the rules or a later one; 0 if no event tells of older rules."""
     schema, is_older = Schema(schemas / "events.xml"), False
     for position, data in payloads(folder, EVENT_STREAM):
         frame, _ = frame_header(schema, data, position)
-        if frame["rulesVersion"] >= RULES_OF_ROWS:
+        if frame["rulesVersion"] >= version:
             return frame["logPosition"] if is_older else 0
         is_older = True
     return float("inf")
 
 
 def command(schema, data):
-    if data.startswith(ROWS_HEADER):
+    if data.startswith((PLAIN_ROWS, MARKED_ROWS)):
         # The exchange has refused these rows as a whole.
         return {"message": None}
     try:
@@ -261,7 +268,8 @@ def commands(folder, schemas):
         length, template, schema_id, _ = SBE_HEADER.unpack_from(entry)
         if (schema_id, template) == (CLUSTER_SCHEMA, CLIENT_MESSAGE):
             data = entry[SBE_HEADER.size + length :]
-            are_rows = data.startswith(ROWS_HEADER) and end >= first_position_of_rows(folder, schemas)
+            rules = RULES_OF_ROWS.get(bytes(data[: SBE_HEADER.size]))
+            are_rows = rules and end >= first_position_of_rules(folder, schemas, rules)
             messages = (are_rows and expanded(schema, data)) or [command(schema, each) for each in unbundled(data)]
             for position, message in enumerate(messages, end - len(messages) + 1):
                 yield {"logPosition": position, **message}

@@ -289,6 +289,7 @@ public final class Scenario implements NodeSource {
     /** The same for plain commands of one session, as rows. */
     public byte[] rows(Runnable commands) {
         rows = new RowWriter();
+        rows.takeMarks(true);
         commands.run();
         byte[] bytes = new byte[rows.asRows().capacity()];
         rows.asRows().getBytes(0, bytes);

@@ -299,6 +299,35 @@ final class JoinedLogTest extends BundledLogContract {
         }
     }
 
+    @Test
+    @Tag("process")
+    void shouldReadMarkedRowsInPython() throws IOException, InterruptedException {
+        Day single = new Day(5, true);
+        mark(single.client);
+        Day rows = new Day(5, true);
+        rows.send(rows.pack(() -> mark(rows.client)));
+
+        List<String> read = python("commands", rows.log.writeTo(folder.resolve("rows")));
+
+        assertEquals(
+                withoutPositions(python("commands", single.log.writeTo(folder.resolve("single")))),
+                withoutPositions(read));
+        assertTrue(read.get(read.size() - 2).contains("[\"postOnly\",\"keepOnDisconnect\"]"), read::toString);
+    }
+
+    private static void mark(ScenarioClient client) {
+        client.order(1).account(1).id(1).buy(1).limit(99).mmp().send();
+        client.order(1)
+                .account(1)
+                .id(2)
+                .buy(1)
+                .limit(98)
+                .postOnly()
+                .keepOnDisconnect()
+                .send();
+        client.change(1).account(1).orderId(1).cancel();
+    }
+
     private static void change(ScenarioClient client) {
         client.cancel(1, 34, Long.MIN_VALUE, 1);
         client.reduce(1, Long.MIN_VALUE, 28, 1, 1);
