@@ -152,6 +152,11 @@ def warn(text: str) -> None:
     warnings.warn(text, stacklevel=level)
 
 
+def labelled(warning: str) -> str:
+    """Returns a warning as a line among other output. A warning of the import has its label already."""
+    return warning if warning.startswith("import warning: ") else f"warning: {warning}"
+
+
 def _lines(errors: IO[bytes]) -> list[str]:
     errors.seek(0)
     return errors.read().decode(errors="replace").splitlines()

@@ -7,7 +7,8 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 from .backtest import QUEUE_MODELS, Backtest
-from .result import Result, labelled
+from .paper import labelled
+from .result import Result
 
 if TYPE_CHECKING:
     import pandas

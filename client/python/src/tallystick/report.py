@@ -8,10 +8,11 @@ import os
 import textwrap
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
-from typing import TYPE_CHECKING, Any
+from decimal import Decimal
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from .models import Fill
-from .result import Result, labelled
+from .paper import labelled
 from .rows import Rows
 from .sharpe import Sharpe
 
@@ -30,6 +31,16 @@ _WARNINGS_DRAWN = 8
 _WARNING_COLUMNS = 140
 _WARNING_LINES = 5
 _LINE_INCHES = 0.14
+
+
+class Captions(NamedTuple):
+    """The values that a plot prints beside its curves."""
+
+    currency: str | None
+    queue_model: str | None
+    sharpe: Sharpe
+    turnover: Decimal
+    warnings: Sequence[str]
 
 
 class Report:
@@ -112,7 +123,7 @@ class Report:
         )
         return total / numpy.where(qty > 0, qty, math.nan)
 
-    def plot(self, file: str | os.PathLike[str] | None, result: Result) -> Figure:
+    def plot(self, file: str | os.PathLike[str] | None, captions: Captions) -> Figure:
         try:
             from matplotlib import figure as figures
             from matplotlib import pyplot, rc_context
@@ -120,17 +131,17 @@ class Report:
             raise ImportError("a plot needs matplotlib: pip install matplotlib") from error
         with rc_context({"date.converter": "concise", "axes.grid": True, "grid.alpha": 0.3, "lines.linewidth": 1}):
             figure = pyplot.figure() if file is None else figures.Figure()
-            lines = _warning_lines(result.warnings)
+            lines = _warning_lines(captions.warnings)
             figure.set(size_inches=(10, 9 + _LINE_INCHES * len(lines)), layout_engine="constrained")
             if lines:
                 text = _plain("\n".join(lines))
                 figure.supxlabel(text, x=0.01, ha="left", color="darkred", family="monospace", fontsize=8)
-            self._draw(figure, result)
+            self._draw(figure, captions)
         if file is not None:
             figure.savefig(file)
         return figure
 
-    def _draw(self, figure: Figure, result: Result) -> None:
+    def _draw(self, figure: Figure, captions: Captions) -> None:
         table = self._curves()
         axes = figure.subplot_mosaic("PPP;PPP;DDD;QQQ;FRM")
         axes["P"].plot(table["profit"], label="profit after fees")
@@ -148,10 +159,10 @@ class Report:
             axes["M"].plot([f"{each:g} s" for each in self._horizons.values()], means, "o-")
         if len(self._tickers) > 1:
             axes["Q"].legend()
-        unit = f" {_plain(result.currency)}" if result.currency else ""
-        model = f"; {result.queue_model} queue model" if result.queue_model else ""
-        axes["P"].set_title(f"Sharpe ratio {result.sharpe()}{model}", loc="right")
-        axes["Q"].set_title(f"Turnover: {result.turnover:,.2f}{unit}", loc="right")
+        unit = f" {_plain(captions.currency)}" if captions.currency else ""
+        model = f"; {captions.queue_model} queue model" if captions.queue_model else ""
+        axes["P"].set_title(f"Sharpe ratio {captions.sharpe}{model}", loc="right")
+        axes["Q"].set_title(f"Turnover: {captions.turnover:,.2f}{unit}", loc="right")
         titles = {
             "P": f"Profit: {table['profit'].iloc[-1]:,.2f}{unit}",
             "D": f"Drawdown: at most {table['drawdown'].max():,.2f}{unit}",

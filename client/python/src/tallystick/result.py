@@ -147,14 +147,10 @@ class Result:
 
     def plot(self, file: str | os.PathLike[str] | None = None, seconds: Sequence[float] = _HORIZONS) -> Figure:
         """Draws the report and the warnings. Without a file to save it in, pyplot or the notebook shows it."""
-        from .report import Report
+        from .report import Captions, Report
 
-        return Report(self._lines(), self.fills, seconds).plot(file, self)
-
-
-def labelled(warning: str) -> str:
-    """Returns a warning as a line among other output. A warning of the import has its label already."""
-    return warning if warning.startswith("import warning: ") else f"warning: {warning}"
+        captions = Captions(self.currency, self.queue_model, self.sharpe(), self.turnover, self.warnings)
+        return Report(self._lines(), self.fills, seconds).plot(file, captions)
 
 
 def result_of(
