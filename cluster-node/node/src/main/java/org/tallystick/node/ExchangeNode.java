@@ -40,8 +40,14 @@ import org.tallystick.node.storage.Scrubber;
 import org.tallystick.node.storage.StorageConfig;
 
 /**
- * A node: media driver, archive, consensus module and service, all driven by one thread, or each by its own. {@link
- * #onStart}, {@link #doWork} and {@link #onClose} belong to one thread, everything else may be called from any.
+ * A node: media driver, archive, consensus module and service, which share one duty cycle or have their own threads.
+ *
+ * <p>One thread, the node's thread, calls {@link #onStart}, {@link #startAndLead}, {@link #doWork} and
+ * {@link #onClose}. With threading {@code auto}, durability {@code disk} and a member list, {@link #doWork} may block
+ * in a sync. If that stalls, the archive's thread calls {@link #doWork} in the meantime. Duty cycles never overlap, and
+ * each sees all writes of the one before, but code within a duty cycle must not depend on the identity of its thread.
+ * The other public methods may be called from any thread, unless they say otherwise. See
+ * {@code docs/internals/threads.md}.
  */
 public final class ExchangeNode implements Agent {
     /** Of a part within the wait of another: what it waits for comes at once, or not at all. */

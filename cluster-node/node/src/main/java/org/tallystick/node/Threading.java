@@ -21,8 +21,9 @@ public enum Threading {
     DEDICATED,
 
     /**
-     * One thread for the node, which sleeps until it is woken, and spins only while orders arrive and it has a core to itself.
-     * With durability {@code disk}, a second thread waits for the disk. Clients and gateways always sleep until they are woken.
+     * One thread for the node, which sleeps until it is woken, and spins only while orders arrive and it has a core to
+     * itself. With durability {@code disk}, a second thread syncs under heavy load or on a slow disk, and runs the node
+     * while a sync of the first stalls. Clients and gateways always sleep until they are woken.
      */
     AUTO;
 
