@@ -5,9 +5,10 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * The idle strategies of a service container that has its own thread. That of the thread's runner also does some work after each
- * round: Aeron has no other place outside the callbacks where a service may send. The container asks for the runner's strategy
- * last. The others wait within callbacks, and do no work.
+ * Supplies the idle strategies of a service container that has its own thread. The strategy of the thread's
+ * {@code AgentRunner} also runs {@code work} after each duty cycle, because Aeron has no other place outside the
+ * callbacks where a service may send. The container requests that strategy last. The earlier strategies wait within
+ * callbacks, and so run no work.
  */
 final class BetweenRounds implements Supplier<IdleStrategy> {
     private final Supplier<IdleStrategy> strategies;

@@ -27,7 +27,10 @@ import org.tallystick.node.service.TimeListener;
 import org.tallystick.node.storage.ClockNotes;
 import org.tallystick.node.storage.LogTime;
 
-/** Reports what is wrong with a node's clock and how to fix it, and accepts the operator's consent to a long gap. */
+/**
+ * Reports what is wrong with a node's clock and how to fix that, and accepts the operator's consent to a long gap. Runs
+ * on the thread that owns the node, except for {@link #onTimer}, which the service may call on another thread.
+ */
 final class ClockWatch implements TimeListener {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long REMINDER_NS = TimeUnit.MINUTES.toNanos(10);
@@ -40,8 +43,8 @@ final class ClockWatch implements TimeListener {
     final MemberClocks clocks;
 
     /**
-     * For the heartbeats between the media driver and its clients, which a step of the system clock would time out. An
-     * embedded node shares its driver with the program's clients, and so must use their clock.
+     * The clock for heartbeats between the media driver and Aeron's clients, which a step of the system clock would
+     * time out. An embedded node shares the driver with the program's clients, and so must use the system clock too.
      */
     final EpochClock ofDriver;
 
@@ -66,12 +69,12 @@ final class ClockWatch implements TimeListener {
     private volatile long offsetMs;
     private volatile boolean isPlausible = true;
 
-    /** {@code isSet} if the system clock has diverged from the node's. */
+    /** What is wrong with the clocks. {@code isSet} means that the system clock has diverged from the node's. */
     private record Trouble(Finding finding, boolean isSet, boolean isEngineAhead, boolean isWaiting) {
         static final Trouble NONE = new Trouble(Finding.PLAUSIBLE, false, false, false);
     }
 
-    /** The listener gets the warning or null, and whether the node waits for consent. */
+    /** The listener receives the warning, or null once there is none, and whether the node waits for consent. */
     ClockWatch(
             NodeConfig config,
             ClockRule rule,
@@ -98,7 +101,7 @@ final class ClockWatch implements TimeListener {
         }
     }
 
-    /** Before the launch: takes the system's time, and returns whether that needs consent by this node's own log. */
+    /** Before the launch: adopts the system time, and returns whether the gap to this node's log needs consent. */
     boolean needsConsent() {
         clocks.clock.reset();
         View view = viewWithConsent();
@@ -119,7 +122,7 @@ final class ClockWatch implements TimeListener {
             counters.set(NodeCounter.ENGINE_TIME, TimeUnit.NANOSECONDS.toMillis(engine.engineTimeNs()));
             counters.set(NodeCounter.ENGINE_TIME_AHEAD, TimeUnit.NANOSECONDS.toMillis(aheadNs));
         }
-        // Whole milliseconds in a finer unit are never -1, which stands for unknown.
+        // Whole milliseconds, expressed in microseconds, are never -1, which stands for unknown.
         counters.set(NodeCounter.CLOCK_OFFSET, TimeUnit.MILLISECONDS.toMicros(offsetMs));
         counters.set(NodeCounter.CLOCK_PLAUSIBLE, isPlausible ? 1 : 0);
     }
@@ -129,10 +132,10 @@ final class ClockWatch implements TimeListener {
     }
 
     /**
-     * Checks the clocks of a launched node, on its thread.
+     * Checks the clocks of a launched node, in the node's duty cycle.
      *
-     * @param termId in which it takes part; -1 during an election
-     * @return whether the node's clock is implausible, and it should restart to take over the system's
+     * @param termId the leadership term in which the node takes part; -1 during an election
+     * @return whether the node's clock is implausible, and the node should restart to adopt the system time
      */
     boolean look(long nowNs, long termId) {
         launchedNs = isLaunched ? launchedNs : nowNs;
@@ -158,7 +161,7 @@ final class ClockWatch implements TimeListener {
                 && (!takesPart || clocks.viewIfSetBy(stepNs).verdict().mayLead());
     }
 
-    /** Reads a consent while one is needed, and removes one that is used up or does not fit. */
+    /** Returns the view after applying the operator's consent, and removes a consent that is used up or unsuitable. */
     private View viewWithConsent() {
         View view = clocks.view();
         if (!hasConsent && !view.own().needsConsent()) {
@@ -252,7 +255,7 @@ final class ClockWatch implements TimeListener {
                 + ")";
     }
 
-    /** The folder of the local cluster, or of all local shards, so that one command is enough. Quoted for a shell. */
+    /** The folder of the local cluster, or of all local shards, so that one command suffices. Quoted for a shell. */
     private String folderToName() {
         Path folder = notes.folder().toAbsolutePath().normalize();
         for (String file : List.of("cluster.properties", "shards.properties")) {
@@ -270,7 +273,7 @@ final class ClockWatch implements TimeListener {
         void run() throws IOException;
     }
 
-    /** A note is not worth the node. */
+    /** Logs a failed write as a warning: a note about the clock is not worth stopping the node. */
     private void write(FileChange change) {
         try {
             change.run();

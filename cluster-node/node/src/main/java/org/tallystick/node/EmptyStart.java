@@ -9,16 +9,17 @@ import org.tallystick.node.storage.Reseed;
 import org.tallystick.node.storage.StorageException;
 
 /**
- * Does what {@link WhenEmpty} says.
+ * Applies the {@link WhenEmpty} setting to a member that starts with an empty folder. The listener's methods run in the
+ * consensus module's duty cycle.
  *
- * @param isCopied whether the node's process copies a record into the folder before it restarts the node
- * @param waiting  receives what the node is waiting for, and null when the wait ends
+ * @param isCopied whether the process copies another member's recordings into the folder before restarting the node
+ * @param waiting receives what the node is waiting for, and null when the wait ends
  */
 record EmptyStart(NodeConfig config, boolean isCopied, FailStop failStop, NodeLog log, Consumer<String> waiting)
         implements EmptyMember.Listener {
     private static final String PART = "the check of its folder";
 
-    /** Guards the member if it is empty, or was and has not caught up. Call it before the consensus module runs. */
+    /** Guards a member that is empty, or started empty and has not caught up. Call before the consensus module runs. */
     void guard(ConsensusModule.Context consensus) {
         boolean knowsOfLog = Reseed.hasStartedEmpty(config.folder());
         if (consensus.dutyCycleTracker() instanceof TermGuard guard

@@ -21,22 +21,23 @@ import org.tallystick.node.internal.ReplicationInternals;
 import org.tallystick.node.storage.PacedRecording;
 
 /**
- * How a node with threading {@code auto} or {@code quiet} moves its datagrams, and waits between its rounds. A round is
- * {@link #receive}, {@link #runConsensus}, the service, {@link #flush} and {@link #finishRound}.
+ * Moves the datagrams of a node with threading {@code auto} or {@code quiet}, and sleeps between duty cycles. A duty
+ * cycle is {@link #receive}, {@link #runConsensus}, the service, {@link #flush} and {@link #finishRound}. Only the
+ * node's owner calls these: the node's thread, or the archive's thread while that stands in ({@code ArchiveLoan}).
  */
 final class EventLoop implements AutoCloseable {
-    /** Some things cause no wake-up, such as the end of a rate limit's pause. */
+    /** Sleeps are short because some events wake nobody, such as the end of a rate limit's pause. */
     private static final long SHORTEST_SLEEP_MS = 1;
 
     private static final long LONGEST_SLEEP_MS = 4;
 
-    /** A work count, mostly bytes, below which no part has reached its limit for one round. */
+    /** Below this work count, which is mostly bytes, no agent has reached its limit for one duty cycle. */
     private static final int SMALL_ROUND = 640;
 
-    /** A batch of more bytes has too many orders to wake for each. */
+    /** In bytes. A larger batch has so many orders that waking the leader for each would not pay. */
     private static final int SMALL_BATCH = 1024;
 
-    /** On a saturated machine, a follower that wakes for each datagram takes the core from the leader that sends it. */
+    /** On a saturated machine, a follower that wakes for each datagram takes the core from the leader. */
     private static final long FOLLOWER_NAP_NS = 500_000;
 
     private final ExchangeNode node;
@@ -47,13 +48,13 @@ final class EventLoop implements AutoCloseable {
     private final QuietRest rest;
     private final HeavyLoad load;
 
-    /** Null if the archive has no thread of its own. Then nothing is paced. */
+    /** Null if the archive runs in the node's duty cycle. Then the log is not paced. */
     private final ArchiveTurns archive;
 
     private AtomicCounter replays;
     private ReplicationInternals log;
 
-    // As of the last round.
+    // The node's state as of the last duty cycle.
     private long recorded;
     private long committed;
     private boolean isReady;
@@ -61,12 +62,12 @@ final class EventLoop implements AutoCloseable {
     private boolean isHeavy;
     private boolean isSpinning;
 
-    /** Whether this round is the first after a sleep, and has left nothing for the next. */
+    /** Whether this duty cycle is the first after a sleep, and has left no work for the next. */
     private boolean isSelfContained;
 
     private long sleepMs = SHORTEST_SLEEP_MS;
 
-    /** {@code archiveThread} is null if the archive has none. */
+    /** {@code archiveThread} wakes the archive's thread, and is null if the archive has no thread. */
     EventLoop(ExchangeNode node, MediaDriver.Context driver, Doorbell archiveThread) {
         long nowNs = System.nanoTime();
         this.node = node;
@@ -80,7 +81,7 @@ final class EventLoop implements AutoCloseable {
         archive = archiveThread == null ? null : new ArchiveTurns(pump, archiveThread, this::standIn);
     }
 
-    /** Call it before the archive is launched. */
+    /** Installs the loan and the recording limit. Call before launching the archive from this context. */
     void prepare(Archive.Context context) {
         if (archive != null) {
             IdleStrategy lending = archive.loan.betweenRounds(context.idleStrategy());
@@ -98,6 +99,7 @@ final class EventLoop implements AutoCloseable {
         replays = archiveContext.replaySessionCounter();
     }
 
+    /** Reads the ready sockets, and returns the byte count. A follower that may not sync wakes the archive. */
     int receive() {
         int bytes = pump.receive();
         if (bytes > 0 && !isLeader) {
@@ -106,12 +108,12 @@ final class EventLoop implements AutoCloseable {
         return bytes;
     }
 
-    /** Runs the consensus module for everything that has arrived. */
+    /** Runs the consensus module after each read of the sockets, so that orders enter the log in arrival order. */
     int runConsensus(IntSupplier module) {
         long recordedBefore = recorded;
         recorded = log.recorded();
         int work = module.getAsInt();
-        // Aeron's leader counts its own recording towards the quorum only in the cycle after it has seen it.
+        // Aeron's leader counts its own recorded position towards the quorum only one cycle after reading it.
         if (isLeader && recorded != recordedBefore) {
             work += module.getAsInt();
         }
@@ -121,7 +123,7 @@ final class EventLoop implements AutoCloseable {
         return work;
     }
 
-    /** Passes on what the round has written. */
+    /** Sends what this duty cycle has written, and runs the media driver's maintenance if due. */
     int flush() {
         int sent = pump.send();
         wakeArchive();
@@ -145,20 +147,26 @@ final class EventLoop implements AutoCloseable {
         }
     }
 
-    /** A leader that still awaits a commit must not wait for the next sync, because that would hold up the reports. */
+    /**
+     * Whether the node's thread may sync the log itself. A leader whose last synced batch is not yet committed must not
+     * block in the next sync, because that would delay the reports of the earlier batch.
+     */
     private boolean mayBlock() {
         return isReady
                 && !isHeavy
                 && (!isLeader || node.commitPosition() >= recorded || pacer.releasedEnd() <= recorded);
     }
 
-    /** The last step of a round, outside all parts. It may wait for the disk. */
+    /**
+     * Ends a duty cycle, and may block in a sync. Call outside {@link DutyCycle#run}, as the last step: meanwhile the
+     * archive's thread may run whole duty cycles, this method included.
+     */
     int finishRound(long nowNs) {
         long commitPosition = node.commitPosition();
         isReady = node.isReady();
         isLeader = node.isLeader();
         isHeavy = load.isPresent(nowNs, node.commands());
-        // The throttle learns of a commit in the next round.
+        // A commit needs another duty cycle, because the throttle only learns of the commit then.
         isSelfContained &= !isLeader
                 || commitPosition == committed && node.gate().throttle().waiting() == 0;
         committed = commitPosition;
@@ -177,14 +185,15 @@ final class EventLoop implements AutoCloseable {
         return work;
     }
 
-    /** After each round. */
+    /** Sleeps, spins or returns at once, given the last duty cycle's work count. Only for the node's thread. */
     void idle(int work, long nowNs) {
         isSpinning = node.config().threading() == Threading.AUTO
                 && rest.isTrading()
                 && node.times().cores().hasOwnCore();
         node.times().spinning(isSpinning);
         node.times().batchIntervalNs(isLeader ? interval.nanos() : 0);
-        // A round usually finishes what woke it, and another to make sure would delay the next process on this core.
+        // One duty cycle usually finishes the work that woke the thread. Running another to make sure would delay the
+        // next process on this core.
         boolean isFinished = isSelfContained
                 && isReady
                 && rest.isTrading()
@@ -206,7 +215,7 @@ final class EventLoop implements AutoCloseable {
         }
     }
 
-    /** Returns false on timeout. */
+    /** Sleeps in the way that suits the node's role and load. Returns false on timeout. */
     private boolean sleep(long timeoutMs) {
         isSelfContained = true;
         if (isCrowded && !isLeader && load.isSaturating()) {
@@ -214,14 +223,14 @@ final class EventLoop implements AutoCloseable {
         }
         long remainingNs = pacer.remainingNs(System.nanoTime());
         if (remainingNs > 0 && committed >= pacer.releasedEnd() && pacer.lastLength() > SMALL_BATCH) {
-            // Orders keep their sequence in the socket until the next batch.
+            // Until the next batch is due, orders can wait in the socket, which keeps their arrival order.
             return Sleeper.current().sleep(remainingNs);
         }
-        // A small batch that is due leaves with the next order, which so does not wait at all.
+        // Wake for each datagram: a small batch that is due then leaves with the next order, which waits for nothing.
         return pump.await(pump.isHolding() ? SHORTEST_SLEEP_MS : timeoutMs);
     }
 
-    /** For a part that waits within a round, when no other part has work. */
+    /** Moves the flow-control windows, or else sleeps briefly. For the node's owner, when no agent has work. */
     void awaitOthers() {
         if (pump.moveWindows() == 0) {
             pump.await(SHORTEST_SLEEP_MS);
@@ -232,11 +241,15 @@ final class EventLoop implements AutoCloseable {
         return archive.serveStandIn();
     }
 
-    /** How the archive waits for the media driver. While its thread stands in, nobody else runs that. */
+    /**
+     * Returns the idle strategy with which the archive waits for the media driver. While the archive's thread runs the
+     * node, no other thread runs the media driver, so the wait then uses {@code driving}.
+     */
     IdleStrategy archiveWaits(IdleStrategy usual, IdleStrategy driving) {
         return archive.loan.withinRound(usual, driving);
     }
 
+    /** Runs one duty cycle on the archive's thread, while the node's thread is blocked in a sync. */
     private void standIn() {
         if (node.doWork() == 0) {
             awaitOthers();

@@ -18,14 +18,15 @@ import org.tallystick.node.storage.Reseed;
 import org.tallystick.node.storage.StorageException;
 
 /**
- * The rules by which a node's folder moves to a cluster of another size. A majority of the old size and one of the new need not
- * overlap, so the old one must be impossible before the new one acts, and the new one must have all that was committed.
+ * The rules by which a node's folder moves to a cluster of another size. A majority of the old size need not overlap a
+ * majority of the new size. So an old majority must be impossible before a new one acts, and the new majority must hold
+ * every committed entry.
  *
  * <ul>
- *   <li><b>Growing.</b> An old member waits until all members report the new size, and the new ones are guarded as empty. Those
- *       vote only once they know every member's log, and only for the best.
- *   <li><b>Shrinking.</b> Members retire permanently, and their last logs count as votes. A member stays only if it would win that
- *       election.
+ *   <li><b>Growing.</b> An old member waits until all members report the new size, and the new members are guarded as
+ *       empty. An empty member votes only after learning every member's log, and only for the best log.
+ *   <li><b>Shrinking.</b> Members retire permanently, and their last logs count as votes. A member stays only if it
+ *       would win that election.
  * </ul>
  */
 public final class Membership {
@@ -36,7 +37,7 @@ public final class Membership {
     private final Path folder;
     private final int listed;
 
-    /** Where a member's log ends. As text, it is the receipt of a retired member. */
+    /** The end of a member's log. The text form is the receipt of a retired member. */
     public record LogEnd(int memberId, long term, long position) {
         /** Reads what {@link #toString} wrote. */
         public static LogEnd parse(String text) {
@@ -48,7 +49,7 @@ public final class Membership {
             return new LogEnd(Integer.parseInt(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2]));
         }
 
-        /** Whether the other member would vote for this one. */
+        /** Whether this log is at least as up to date as the other, so that the other member would grant a vote. */
         public boolean covers(LogEnd other) {
             return term == other.term ? position >= other.position : term > other.term;
         }
@@ -72,14 +73,14 @@ public final class Membership {
         }
     }
 
-    /** Notes the size in a folder that has none. The caller holds the folder, and has checked its data. */
+    /** Records the cluster's size if the folder has none. The caller has locked the folder and checked the data. */
     void note() {
         if (MemberCount.read(folder).isEmpty()) {
             MemberCount.of(listed).write(folder);
         }
     }
 
-    /** Whether the node must first agree on the size with its peers. Throws if it must not start at all. */
+    /** Whether the node must first agree on the size with the other members. Throws if the node must not start. */
     boolean needsAgreement() {
         refuseRetired();
         if (noted().members() > listed) {
@@ -89,7 +90,7 @@ public final class Membership {
         return !noted().equals(MemberCount.of(listed));
     }
 
-    /** A folder that has noted no size, such as a replaced disk, can only be checked against the running members. */
+    /** Checks a folder without a recorded size, such as a replaced disk, against the running members. */
     void checkUnnoted() {
         if (MemberCount.read(folder).isEmpty()) {
             for (PeerView peer : PeerView.around(node)) {
@@ -101,12 +102,15 @@ public final class Membership {
         }
     }
 
-    /** Call it before the node reports its size. A peer may act on that report, so going back needs an agreement too. */
+    /**
+     * Marks the size as changing. Call before the node reports the new size: a peer may act on that report, so
+     * returning to the old size needs an agreement too.
+     */
     void propose() {
         new MemberCount(noted().members(), true).write(folder);
     }
 
-    /** Notes the new size if all members are ready for it, and returns null. Otherwise returns what is missing. */
+    /** Records the new size and returns null if all members are ready. Otherwise returns what is missing. */
     String agree() {
         int before = noted().members();
         Optional<String> missing = PeerView.around(node).stream()
@@ -138,9 +142,9 @@ public final class Membership {
     }
 
     /**
-     * Keeps a stopped node from ever starting on its folder again, and returns its receipt. It can be repeated.
+     * Keeps a stopped node from ever starting on this folder again, and returns the receipt. Idempotent.
      *
-     * @throws IllegalStateException if the node runs, or may lack log that it has acknowledged; nothing changes then
+     * @throws IllegalStateException if the node is running, or may lack acknowledged log entries; nothing changes then
      */
     public LogEnd retire() {
         try (DataFolder taken = take()) {
@@ -153,7 +157,7 @@ public final class Membership {
         }
     }
 
-    /** Lets a stopped node start with the shorter member list of its settings. It can be repeated. */
+    /** Lets a stopped node start with the shorter member list in its settings. Idempotent. */
     public void shrink(List<LogEnd> receipts) {
         try (DataFolder taken = take()) {
             refuseRetired();
@@ -177,7 +181,7 @@ public final class Membership {
         }
     }
 
-    /** Throws unless this stopped node has all that a smaller cluster needs of it. */
+    /** Throws unless the receipts show that this stopped node's log may stay in a cluster of {@code after} members. */
     public void checkStays(int after, List<LogEnd> receipts) {
         try (DataFolder taken = take()) {
             checkStays(logEnd(taken), listed, after, receipts);

@@ -4,9 +4,9 @@ import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.codecs.internal.Sleeper;
 import org.tallystick.node.driver.HeavyLoad;
 
-/** What a node's main thread does between two rounds, for each threading. Create it on that thread. */
+/** Idles the node's thread between two duty cycles, as the threading requires. Create and use on that thread. */
 final class NodeIdle {
-    /** Under a heavy load the leader has most to do, and a follower that only yields still takes its share of a core. */
+    /** Under heavy load the leader needs the most CPU time, and a follower that only yields still takes a share. */
     private static final long FOLLOWER_NAP_NS = 100_000;
 
     private final ExchangeNode node;

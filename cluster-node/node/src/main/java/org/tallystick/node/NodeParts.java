@@ -50,18 +50,19 @@ import org.tallystick.node.storage.LostLog;
 import org.tallystick.node.storage.UnforcedEvents;
 
 /**
- * The parts of one node: media driver, archive, service container, consensus module, and the node's own connections. Each is driven from its
- * launch on, because the launch of the next waits for it.
+ * Launches and closes the agents of one node: media driver, archive, service container, consensus module, and the
+ * node's own connections. Each agent without a thread joins the {@link DutyCycle} at launch, because launching the next
+ * agent waits for the earlier ones.
  */
 final class NodeParts {
-    /** Rounds of the node for one of the media driver, where only shared memory is used and it has little to do. */
+    /** Without UDP the media driver has little to do, and runs only once in this many duty cycles. */
     private static final int DRIVER_EVERY = 8;
 
     private static final String DRIVER = "the media driver";
     private static final String SENDER = "the media driver's sender";
     private static final String ARCHIVE = "the archive";
     private static final String SERVICE = "the service container";
-    /** Of the log, for an order that travels alone. */
+    /** The log bytes of an unbundled order, for estimating the command count of another service. */
     private static final int BYTES_A_COMMAND = 128;
 
     private static final int RESERVED_ERROR_BYTES = 64 << 10;
@@ -73,14 +74,14 @@ final class NodeParts {
     private final ExchangeNode node;
     private final NodeConfig config;
 
-    /** Null for the exchange. */
+    /** Null if the node runs the exchange. */
     private final ServiceFactory otherService;
 
     private final DutyCycle dutyCycle;
     private final FailStop failStop;
     private final NodeLog log;
 
-    /** Whether somebody starts the node again after a {@link StartAnewException}. */
+    /** Whether the process restarts the node after a {@link StartAnewException}. */
     private final boolean isStartedAnew;
 
     Placement placement = Placement.NONE;
@@ -89,17 +90,17 @@ final class NodeParts {
     private NodeContexts launched;
     private MediaDriver driver;
 
-    /** Null if the driver has its own threads, or uses only shared memory, which it drains in one round. */
+    /** Null unless the threading is {@code local} and the node uses UDP. */
     private DriverRounds driverRounds;
 
-    /** Null unless the node sleeps until it is woken. */
+    /** Null unless the threading is {@code auto} or {@code quiet} and the node uses UDP. */
     private EventLoop loop;
 
     private Archive archive;
     private ClusteredServiceContainer container;
     private ConsensusModule consensusModule;
 
-    /** Null for another service. */
+    /** Null if the node runs another service than the exchange. */
     private ExchangeService exchangeService;
 
     private OwnConnection ownConnection;
@@ -107,7 +108,7 @@ final class NodeParts {
     private MemoryReporter memory;
     private RulesStatement rules;
 
-    /** Null for another service, and for a node that is alone. */
+    /** Publishes the catch-up counters. Null for another service, and in a cluster of one. */
     private Runnable catchUpCounters;
 
     NodeParts(
@@ -126,7 +127,7 @@ final class NodeParts {
         this.isStartedAnew = isStartedAnew;
     }
 
-    /** Runs one duty cycle of all parts, and returns the work count. */
+    /** Runs one duty cycle of the agents that have no thread, and returns the work count. The caller owns the node. */
     int run() {
         int work = dutyCycle.run();
         if (driverRounds != null) {
@@ -135,7 +136,7 @@ final class NodeParts {
         return work;
     }
 
-    /** Closes what was launched. In a handover, the other members learn of it at once. */
+    /** Closes the launched agents, on the node's thread. With {@code isHandover}, peers learn of the stop at once. */
     void close(ErrorHandler warn, boolean isHandover, boolean wasLeader) {
         LastDatagrams last = isHandover ? new LastDatagrams(driver) : null;
         dutyCycle.beginClosing(DRIVER, SENDER, ARCHIVE);
@@ -151,7 +152,7 @@ final class NodeParts {
         CloseHelper.closeAll(warn, archive, isHandover ? last::sendEnds : null, loop, driver);
     }
 
-    /** As {@link SitePreference#requestStop}. */
+    /** Announces a stop, and returns whether the node may close now. See {@link SitePreference#requestStop}. */
     boolean requestStop() {
         return preference.requestStop();
     }
@@ -160,7 +161,7 @@ final class NodeParts {
         return consensusModule.context();
     }
 
-    /** A node's clock never jumps, so only a new start takes over a corrected one. */
+    /** Checks the clocks, and may restart the node: the node's clock never jumps, so only a restart corrects it. */
     void lookAtClock(long nowNs) {
         long termId = isInElection()
                 ? Aeron.NULL_VALUE
@@ -191,7 +192,7 @@ final class NodeParts {
         return ElectionState.get(consensus().electionStateCounter()) != ElectionState.CLOSED;
     }
 
-    /** Null for another service, and where only shared memory is used. */
+    /** The node's client connection to the cluster. Null for another service, and for a node without UDP. */
     OwnConnection ownConnection() {
         return ownConnection;
     }
@@ -262,7 +263,10 @@ final class NodeParts {
         }
     }
 
-    /** Aeron notes an error in a sparse file before it tells the node. On a full disk, that would fault and hide the error. */
+    /**
+     * Touches the first pages of an error log. Aeron writes an error to that sparse file before calling the node's
+     * handler. On a full disk, the write would fault and hide the error.
+     */
     private static void reserveErrorLog(AtomicBuffer errors) {
         for (int at = 0;
                 at < Math.min(RESERVED_ERROR_BYTES, errors.capacity());
@@ -279,7 +283,7 @@ final class NodeParts {
         };
     }
 
-    /** Each election starts a new recording session. */
+    /** Times the log's syncs. The hook is renewed every second, because each election starts a recording session. */
     private void timeSyncs(RecordingInternals recordings) {
         int logStreamId = ConsensusModule.Configuration.logStreamId();
         LongConsumer syncs = node.times().syncs()::record;
@@ -363,12 +367,12 @@ final class NodeParts {
                     : consensusInvoker.invoke() + node.gate().throttle().takeWork();
             dutyCycle.add(
                     CONSENSUS, 1, step(consensusInvoker, loop == null ? module : () -> loop.runConsensus(module)));
-            // What the consensus module commits is applied in the same round.
+            // The service runs after the consensus module, to apply a commit in the same duty cycle.
             dutyCycle.moveToEnd(SERVICE);
         }
         if (loop != null) {
             loop.onLaunched(consensusInvoker.agent(), archive.context());
-            // Reports and the log leave in that round too, before anything is written to a file.
+            // Reports and the log are sent in that duty cycle too, before the archive writes to a file.
             dutyCycle.moveToEnd(SENDER);
             if (archive.invoker() != null) {
                 dutyCycle.moveToEnd(ARCHIVE);
@@ -377,8 +381,8 @@ final class NodeParts {
     }
 
     /**
-     * Whether the consensus module must not run now. An election waits for the service, which cannot respond while it
-     * drives the module from the middle of a transaction.
+     * Whether the consensus module must be skipped now. An election waits for the service, which cannot respond while
+     * running the other agents from the middle of a transaction.
      */
     private boolean mayDeadlock() {
         return exchangeService != null && exchangeService.isInFrame() && isInElection();
@@ -400,7 +404,7 @@ final class NodeParts {
                 error -> failStop.warn(OWN_CONNECTION, error));
     }
 
-    /** Its client of the media driver ends unless it is driven, also while a long start reads a snapshot. */
+    /** Polls even during a long start, because the connection's Aeron client would otherwise time out. */
     private int pollOwnConnection() {
         return node.isStarted()
                 ? ownConnection.poll(System.nanoTime())
@@ -456,7 +460,10 @@ final class NodeParts {
         return exchange;
     }
 
-    /** Aeron's own candidates are those for whom no other leader is appointed: it need not be the one that is elected. */
+    /**
+     * Keeps an emptied node from standing for election until the log is restored. In Aeron, a member does not nominate
+     * itself while another is appointed as leader. The appointed member need not be the one that wins.
+     */
     private void holdBack(ConsensusModule.Context consensus, NodeStorage storage) {
         log.warn("the folder was emptied: the node stands for no election until it has the log again");
         consensus.appointedLeaderId(

@@ -9,7 +9,10 @@ import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.status.RemoteCluster;
 
-/** Notices that the other members wait for this node to elect a leader. A slow market is then better than a closed one. */
+/**
+ * Detects that the other members cannot elect a leader without this node. The warm-up then ends early, because a slow
+ * market is better than a closed one.
+ */
 final class OutageWatch implements AutoCloseable {
     /** An election that needs no further member is usually over by the next poll. */
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -20,7 +23,7 @@ final class OutageWatch implements AutoCloseable {
     private boolean wasLeaderless;
     private volatile boolean isOutage;
 
-    /** Polls the members from another thread, until it is closed or their replies contradict each other. */
+    /** Polls the members on a background thread, until the watch is closed or the replies contradict each other. */
     void start(NodeConfig config) {
         RemoteCluster cluster =
                 new RemoteCluster(config.members(), config.access().nodeKey());

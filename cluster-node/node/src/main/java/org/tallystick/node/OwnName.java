@@ -8,8 +8,8 @@ import java.nio.channels.DatagramChannel;
 import org.tallystick.node.driver.HostNames;
 
 /**
- * Looks up a node's own name until it has an address of this machine. A name server learns of a new pod late, and
- * names the old one until then.
+ * Resolves a node's own host name until the result is an address of this machine. A name server learns of a new pod
+ * late, and returns the old pod's address until then.
  */
 final class OwnName implements StartWait.Condition {
     private final NodeConfig config;
@@ -19,15 +19,15 @@ final class OwnName implements StartWait.Condition {
         this.config = config;
     }
 
-    /** Returns false if the node is asked to stop first. */
+    /** Waits until the name resolves to this machine. Returns false if the node is asked to stop first. */
     boolean await(StartWait wait) {
-        // No wait changes an address that is written as a number.
+        // A literal IP address cannot change, so there is nothing to wait for.
         return config.isSharedMemoryAlone()
                 || HostNames.isAddress(config.self().host())
                 || wait.await(waits("the name server has not answered"), this);
     }
 
-    /** The address that the wait found; null if there was no wait. Another lookup could return the old address again. */
+    /** The address that the wait found, or null without a wait. A new lookup could return the old address again. */
     InetAddress address() {
         return address;
     }
@@ -41,7 +41,7 @@ final class OwnName implements StartWait.Condition {
             return waits("it does not resolve");
         }
         for (InetAddress each : all) {
-            // The node's own check rejects a non-loopback address.
+            // On a closed network, accept a non-loopback address too: MachineCheck then fails the start with a reason.
             if (isOfThisMachine(each) || !config.isOpenNetwork() && !each.isLoopbackAddress()) {
                 address = each;
                 return null;

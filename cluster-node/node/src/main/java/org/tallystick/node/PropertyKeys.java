@@ -14,7 +14,7 @@ import org.tallystick.codecs.internal.Spelling;
 public final class PropertyKeys {
     private PropertyKeys() {}
 
-    /** A warning for each key that is unknown or has two values; none for a file that cannot be read. */
+    /** Returns a warning for each key that is unknown or has two values, and none if the file cannot be read. */
     public static List<String> warnings(Path file, Predicate<String> isKnown, List<String> suggested) {
         List<String> warnings = new ArrayList<>();
         if (!Files.isRegularFile(file)) {

@@ -14,8 +14,8 @@ import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.StorageException;
 
 /**
- * Stops a node that cannot catch up, because the other members have purged the log that it lacks. Aeron would request
- * that log forever. The watch has its own thread, and ends once the node has joined the cluster.
+ * Stops a node that cannot catch up, because the other members have purged the missing part of the log. Aeron would
+ * request that part forever. The watch runs on a separate thread, and ends once the node has joined the cluster.
  */
 final class PurgedLogWatch implements AutoCloseable {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
@@ -28,7 +28,7 @@ final class PurgedLogWatch implements AutoCloseable {
     private final Thread thread = new Thread(this::run, "exchange-purged-log");
     private volatile boolean isClosed;
 
-    /** Call it before the node records. */
+    /** Creates a watch that compares the peers' logs with the end of this node's log at startup. */
     PurgedLogWatch(ExchangeNode node, NodeStorage storage, FailStop failStop) {
         this.node = node;
         this.storage = storage;
@@ -50,7 +50,7 @@ final class PurgedLogWatch implements AutoCloseable {
                     .sorted()
                     .toArray();
             long reached = Math.max(logEnd, node.commitPosition());
-            // The peers that reply are a majority, so one of them leads or will.
+            // The peers that replied are a majority, so the present or next leader is among them.
             if (starts.length > node.config().members().size() / 2 && starts[0] > reached) {
                 failStop.fail(
                         "its catch-up",

@@ -2,14 +2,18 @@ package org.tallystick.node;
 
 import java.util.function.Consumer;
 
-/** Copies the record of another member for {@link WhenEmpty#RESEED}. The tools that can do so depend on this module. */
+/**
+ * Copies another member's recordings for {@link WhenEmpty#RESEED}. The implementation is passed in, because the archive
+ * tools depend on this module.
+ */
 @FunctionalInterface
 public interface RecordCopier {
     /**
-     * Replaces what the folder of a stopped node holds, except for its vote. It may be interrupted and repeated.
+     * Replaces the contents of a stopped node's folder, except for the node's vote. Runs on the thread of a
+     * {@code StartWait}, and may be interrupted and repeated.
      *
      * @param say receives progress messages
-     * @return what keeps it from copying now; null once the node can start
+     * @return what prevents the copy for now; null once the node can start
      */
     String copy(NodeConfig node, Consumer<String> say);
 }

@@ -20,8 +20,9 @@ import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.warmup.SampleTraders;
 
 /**
- * A throwaway cluster in this process, which one thread drives. It has the shape of the real one, so that it runs the same
- * code. Its members bind the node's own ports on random loopback addresses, and admit only a key that stays in this object.
+ * A throwaway cluster for the warm-up, which one thread of this process runs. The cluster is shaped like the real one,
+ * so that the same code gets compiled. The members bind the node's own ports on random loopback addresses, and admit
+ * only a key that never leaves the process.
  */
 final class ScratchCluster implements AutoCloseable {
     private static final int MOST_MEMBERS = 3;
@@ -30,7 +31,7 @@ final class ScratchCluster implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 64;
     private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Longer than any warm-up: on a busy machine, only the end of its time shall end it. */
+    /** Longer than any warm-up, so that on a busy machine only the warm-up's own time limit ends the run. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final NodeConfig real;
@@ -44,7 +45,7 @@ final class ScratchCluster implements AutoCloseable {
 
     private long rounds;
 
-    /** Once {@code isOver} holds, a member's next round throws, also where one of its parts waits for another. */
+    /** Once {@code isOver} is true, a member's next duty cycle throws, even while one agent waits for another. */
     ScratchCluster(NodeConfig real, Path folder, BooleanSupplier isOver) {
         this.real = real;
         this.folder = folder;
@@ -100,7 +101,7 @@ final class ScratchCluster implements AutoCloseable {
         return nodes[id];
     }
 
-    /** The leader's id, once all running members take part; until then -1. */
+    /** The leader's member id once all running members are ready, and -1 until then. */
     int leader() {
         int leader = -1;
         for (int id = 0; id < nodes.length; id++) {
@@ -120,7 +121,7 @@ final class ScratchCluster implements AutoCloseable {
         return work;
     }
 
-    /** It ends as a real round does, but nearly all sleeps are cancelled, because the other members need the thread. */
+    /** Runs a duty cycle and idles as a real node does, but cancels most sleeps: all members share this thread. */
     private int runRound(ExchangeNode node) {
         int work = node.doWork();
         if (node.loop() != null) {
@@ -133,7 +134,7 @@ final class ScratchCluster implements AutoCloseable {
         return work;
     }
 
-    /** Traders on the media driver of a member, which must outlive them. */
+    /** Creates traders that use a member's media driver. The member must outlive the traders. */
     SampleTraders tradersAt(int id) {
         AeronCluster.Context context =
                 nodes[id].clientContext().messageTimeoutNs(PATIENCE.toNanos()).newLeaderTimeoutNs(PATIENCE.toNanos());

@@ -17,14 +17,14 @@ import java.util.stream.Collectors;
 import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.node.access.Gate;
 
-/** What a node's process leaves for backups and restores: the settings that it runs with, and the id of its cluster. */
+/** Writes the files that backups and restores need from a node's process: the settings, and the cluster's id. */
 public final class SettingsNote {
-    /** In a local cluster's directory, where it outlives the nodes' data. */
+    /** The file with the cluster's id. It lies in a local cluster's directory, to outlive the nodes' data. */
     public static final String CLUSTER_ID = "cluster.id";
 
     private static final String NAME = "settings.txt";
 
-    /** These belong to one member, to one start, or to sites that a restored cluster may not have. */
+    /** Settings that belong to one member, to one start, or to sites that a restored cluster may not have. */
     private static final Set<NodeSettings.Key> LEFT_OUT = Set.of(
             NodeSettings.Key.FOLDER,
             NodeSettings.Key.MEMBER_ID,
@@ -51,7 +51,7 @@ public final class SettingsNote {
         StoredThreading.omitDefault(values);
     }
 
-    /** The settings of the last start in a node's folder; none if an earlier release or an embedded node ran there. */
+    /** The settings of the last start in a node's folder; empty if an earlier release or an embedded node ran there. */
     public static Map<String, String> read(Path folder) {
         try {
             return parse(Files.readAllBytes(folder.resolve(NAME)));
@@ -60,7 +60,7 @@ public final class SettingsNote {
         }
     }
 
-    /** Reads a file of properties. */
+    /** Parses the bytes of a properties file. */
     public static SortedMap<String, String> parse(byte[] bytes) throws IOException {
         Properties properties = new Properties();
         properties.load(new ByteArrayInputStream(bytes));
@@ -69,7 +69,7 @@ public final class SettingsNote {
         return all;
     }
 
-    /** A file of properties, sorted and without a date, so that equal settings give equal bytes. */
+    /** Encodes a properties file, sorted and without a date, so that equal settings give equal bytes. */
     public static byte[] bytes(Map<String, String> settings) throws IOException {
         Properties properties = new Properties();
         properties.putAll(settings);
@@ -89,7 +89,7 @@ public final class SettingsNote {
                 .write((clusterId + "\n").getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** 0 if the directory has none. */
+    /** Returns the id stored in a local cluster's directory, or 0 if there is no valid one. */
     public static long readClusterId(Path cluster) throws IOException {
         try {
             return Long.parseLong(Files.readString(cluster.resolve(CLUSTER_ID), StandardCharsets.ISO_8859_1)
@@ -99,7 +99,7 @@ public final class SettingsNote {
         }
     }
 
-    /** While the node holds its folder. A stale note could weaken a restore, so a failure stops the start. */
+    /** Writes the settings, with the folder locked. A stale file could weaken a restore, so failure stops the start. */
     void write(Gate gate) {
         values.put(NodeSettings.Key.REQUIRE_KEYS.text, Boolean.toString(gate.areKeysRequired()));
         try {
@@ -111,7 +111,7 @@ public final class SettingsNote {
         }
     }
 
-    /** Notes the cluster's id once, when the genesis is known. */
+    /** Writes a local cluster's id once the genesis is known. Polled on the node's thread. */
     void poll(Gate gate, Consumer<String> warn) {
         if (isClusterNoted || gate.genesis().clusterId() == 0) {
             return;

@@ -13,13 +13,13 @@ import org.tallystick.node.metrics.MetricsServer;
 
 /**
  * Delays the start of a node until a condition is met. Meanwhile the process is alive but not ready, reports why, and
- * stops at once on request.
+ * stops at once on request. For the node's thread, except for {@link #say}.
  */
 final class StartWait implements AutoCloseable {
     private static final long RETRY_MS = 250;
     private static final long STOP_POLL_MS = 20;
 
-    /** A condition that is met within this time is not worth a line. */
+    /** How long the first poll may take before the wait is reported. */
     private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long REMINDER_NS = TimeUnit.MINUTES.toNanos(1);
@@ -32,7 +32,7 @@ final class StartWait implements AutoCloseable {
     private long saidNs;
     private MetricsServer metrics;
 
-    /** Polled on its own thread, so it may block. That thread is interrupted when the node is asked to stop. */
+    /** A condition is polled on a separate thread, and so may block. A request to stop interrupts that thread. */
     @FunctionalInterface
     interface Condition {
         /** What the node is still waiting for, or null. Throws an {@link IllegalStateException} to fail the start. */
@@ -77,7 +77,7 @@ final class StartWait implements AutoCloseable {
         reason.set(text);
     }
 
-    /** The metrics server used during the wait, which the caller closes; null if the node did not wait, or has none. */
+    /** Hands over the wait's metrics server, which the caller must close; null if the wait started none. */
     MetricsServer takeMetrics() {
         MetricsServer taken = metrics;
         metrics = null;

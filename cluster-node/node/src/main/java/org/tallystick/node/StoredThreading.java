@@ -3,8 +3,8 @@ package org.tallystick.node;
 import java.util.Map;
 
 /**
- * How {@code cluster.properties} names the threading. Earlier releases and their client libraries reject a file without a
- * threading that they know, so {@code auto} is stored as {@code quiet} with a further key, which they ignore.
+ * Encodes the threading in {@code cluster.properties}. Earlier releases and their client libraries reject a file
+ * without a known threading. So {@code auto} is stored as {@code quiet}, plus a key that those releases ignore.
  */
 public final class StoredThreading {
     /** The key that turns a stored {@code quiet} into {@code auto}. */
@@ -16,21 +16,21 @@ public final class StoredThreading {
 
     private StoredThreading() {}
 
-    /** Changes settings into their stored form. */
+    /** Converts settings to the stored form, in place. */
     public static void encode(Map<? super String, ? super String> settings) {
         if (settings.replace(KEY, AUTO, FALLBACK)) {
             settings.put(AUTO_KEY, "true");
         }
     }
 
-    /** Changes stored settings back. */
+    /** Reverses {@link #encode}, in place. */
     public static void decode(Map<? super String, ? super String> settings) {
         if ("true".equals(settings.remove(AUTO_KEY))) {
             settings.replace(KEY, FALLBACK, AUTO);
         }
     }
 
-    /** Removes {@code auto} from a node's settings, where it is the default, so that an earlier release accepts them. */
+    /** Removes the default, {@code auto}, from a node's settings, so that an earlier release accepts the settings. */
     public static void omitDefault(Map<? super String, ? super String> nodeSettings) {
         nodeSettings.remove(KEY, AUTO);
     }

@@ -15,17 +15,17 @@ import org.tallystick.node.status.StatusReader;
 import org.tallystick.node.warmup.SampleTraders;
 
 /**
- * Gets a node's code compiled before it serves, that of a leader and of a follower alike, by trading on a {@link
- * ScratchCluster}. The JVM discards compiled code that reaches a branch it has not seen. So the rare things come first:
- * an election, a replay, a catch-up and a snapshot.
+ * Gets the code of both leader and follower compiled before a node serves, by trading on a {@link ScratchCluster}. The
+ * JVM discards compiled code on reaching a branch that was never taken before. So the rare events come first: an
+ * election, a replay, a catch-up and a snapshot. Runs on the node's thread.
  */
 final class WarmUp {
-    /** Enough for the optimizing compiler. It limits the size of the recordings, which are in shared memory. */
+    /** Enough commands for the optimizing compiler, and few enough for the recordings to fit in shared memory. */
     static final long COMMANDS = 80_000;
 
     private static final long COMMAND_INTERVAL_NS = 50_000;
 
-    /** On a busy machine a round sends more, to make up for at most this time. */
+    /** A step that comes late sends extra commands, to make up for at most this much time. */
     private static final long LONGEST_ARREARS_NS = 1_000_000;
 
     private static final long COMMANDS_A_STAGE = 300;
@@ -55,8 +55,8 @@ final class WarmUp {
     }
 
     /**
-     * Runs in the folder of the node's media driver, before that starts. Whoever removes a killed node's shared memory so
-     * removes this too. A failure is only logged.
+     * Runs the warm-up inside the folder of the node's media driver, before that driver starts. Cleaning up a killed
+     * node's shared memory therefore removes the warm-up's files too. A failure is only logged.
      */
     void run(Path aeronFolder) {
         folder = StatusReader.warmUpFolder(aeronFolder);
@@ -124,7 +124,7 @@ final class WarmUp {
         }
     }
 
-    /** The pace leaves the cores to the compilers, and shows them idle rounds too. */
+    /** Runs one paced step. The pace leaves CPU time to the compilers, and exercises idle duty cycles too. */
     private void step() {
         int work = cluster.doWork();
         long nowNs = System.nanoTime();
@@ -134,7 +134,7 @@ final class WarmUp {
         }
         if (nowNs - lookNs >= 0) {
             lookNs = nowNs + LOOK_INTERVAL_NS;
-            // Other nodes may run in the same shared memory, and would crash if it were full.
+            // Other nodes may use the same shared memory, and would crash if the warm-up filled it.
             MachineCheck.checkSharedMemory(folder);
         }
         if (work == 0) {
@@ -157,7 +157,7 @@ final class WarmUp {
         return isStopping.getAsBoolean() || System.nanoTime() - beganNs >= longestNs;
     }
 
-    // The collection frees direct buffers, and spares the market a pause for this garbage.
+    // The garbage collection frees direct buffers, and spares the market a later pause for this garbage.
     @SuppressWarnings("PMD.DoNotCallGarbageCollectionExplicitly")
     private void discard() {
         CloseHelper.closeAll(e -> log.warn("while ending the warm-up: " + e), traders, cluster);

@@ -1,14 +1,14 @@
 package org.tallystick.node;
 
 /**
- * What a member does when it starts with an empty folder. With every value, it neither votes nor leads unchecked once
- * it has learned that the cluster has a log.
+ * What a member does when starting with an empty folder. With every value, a member that has learned of the cluster's
+ * log neither votes nor leads unchecked.
  */
 public enum WhenEmpty {
-    /** It gets the log from the leader. If no member reports a log, a majority of empty members begins a new cluster. */
+    /** Gets the log from the leader. If no member reports a log, a majority of empty members begins a new cluster. */
     JOIN,
-    /** It copies the record of another member. Only all members together begin a new cluster. */
+    /** Copies the recordings of another member. Only all members together begin a new cluster. */
     RESEED,
-    /** It stops, and leaves the reseed to the operator. Only all members together begin a new cluster. */
+    /** Stops, and leaves the reseed to the operator. Only all members together begin a new cluster. */
     REFUSE
 }

@@ -10,12 +10,16 @@ import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.codecs.internal.Doorbell;
 
 /**
- * Lets the node's thread borrow the archive while the archive's own thread sleeps, which saves a sync two context switches. If the
- * disk then stalls, the archive's thread stands in and runs the node's rounds, so heartbeats continue. The archive and the rest
- * of the node each have one owner at a time, which changes only between their rounds.
+ * Lets the node's thread borrow the archive while the archive's thread sleeps, which saves two context switches for
+ * each sync. If the disk then stalls, the archive's thread <em>stands in</em>: it runs the node's duty cycles, so that
+ * heartbeats continue.
+ *
+ * <p>The archive and the rest of the node each have one owner at a time, which changes only between duty cycles. An
+ * owner releases by setting a flag, and the next owner acquires by a compare-and-set of that flag. This pair orders all
+ * plain fields of the archive or the node. See {@code docs/internals/threads.md}.
  */
 public final class ArchiveLoan {
-    /** The result of {@link #borrow} while the archive is in use. */
+    /** The result of {@link #borrow} if the archive is in use, or the caller is the stand-in. */
     public static final int BUSY = -1;
 
     private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -29,20 +33,26 @@ public final class ArchiveLoan {
     private final AtomicBoolean isNodeFree = new AtomicBoolean();
     private volatile long stalledAtNs;
 
-    /** The node's owner has it. */
+    /** Written only by the archive's thread, while that thread owns the node. */
     private boolean isStandingIn;
 
-    /** Of a round of the stand-in. The node's owner has it. */
+    /** What a duty cycle of the stand-in threw. Only the node's owner accesses this field. */
     private Throwable failure;
 
-    /** {@code archiveRound} handles its own errors. {@code nodeRound} includes a short sleep if there was no work. */
+    /**
+     * {@code archiveRound} runs on the node's thread, must handle its own errors, and must not touch the rest of the
+     * node. {@code nodeRound} runs on the archive's thread, and must sleep briefly if there was no work.
+     */
     public ArchiveLoan(IntSupplier archiveRound, Runnable nodeRound, Doorbell archiveThread) {
         this.archiveRound = archiveRound;
         this.nodeRound = nodeRound;
         this.archiveThread = archiveThread;
     }
 
-    /** Runs the archive once, between two rounds of the node. Returns the work count, and throws what a stand-in caught. */
+    /**
+     * Runs the archive once on the node's thread, which must be between two duty cycles. Returns the work count or
+     * {@link #BUSY}, with the caller owning the node again. Rethrows what a stand-in's duty cycle threw.
+     */
     public int borrow() {
         if (isStandingIn || !isArchiveFree.compareAndSet(true, false)) {
             return BUSY;
@@ -63,6 +73,7 @@ public final class ArchiveLoan {
         return work;
     }
 
+    /** Takes the node back. A stand-in first finishes the current duty cycle, and is woken in case it sleeps there. */
     private void recall() {
         while (!isNodeFree.compareAndSet(true, false)) {
             archiveThread.ring();
@@ -70,12 +81,15 @@ public final class ArchiveLoan {
         }
     }
 
-    /** Whether a stand-in runs the node although the disk is back. If its round waits for the archive, it must run that too. */
+    /**
+     * Whether the caller is a stand-in and the stalled sync has returned. The node's thread then waits for the node, so
+     * a duty cycle that waits for the archive must run the archive too. For the node's owner.
+     */
     public boolean ownsBoth() {
         return isStandingIn && isArchiveFree.get();
     }
 
-    /** The idle strategy of the archive's thread. It lends the archive while {@code sleeping} sleeps. */
+    /** Wraps the idle strategy of the archive's thread, so that the archive can be borrowed during each sleep. */
     public IdleStrategy betweenRounds(IdleStrategy sleeping) {
         return new Idle(work -> {
             if (work > 0) {
@@ -88,6 +102,7 @@ public final class ArchiveLoan {
         });
     }
 
+    /** Takes the archive back, on the archive's thread, and stands in if the loan lasts too long. */
     private void reclaim() {
         while (!isArchiveFree.compareAndSet(true, false)) {
             if (System.nanoTime() - stalledAtNs >= 0 && isNodeFree.compareAndSet(true, false)) {
@@ -97,7 +112,7 @@ public final class ArchiveLoan {
         }
     }
 
-    @SuppressWarnings("PMD.AvoidCatchingThrowable") // The node's thread throws it.
+    @SuppressWarnings("PMD.AvoidCatchingThrowable") // The node's thread rethrows the failure.
     private void standIn() {
         isStandingIn = true;
         try {
@@ -112,7 +127,10 @@ public final class ArchiveLoan {
         }
     }
 
-    /** How the archive waits within a round: as {@code driving} does, if its thread has the node too. */
+    /**
+     * Returns the idle strategy for waits within the archive's duty cycle: {@code usual}, but {@code driving} during a
+     * stand-in, when no other thread runs the media driver.
+     */
     public IdleStrategy withinRound(IdleStrategy usual, IdleStrategy driving) {
         return new Idle(work -> {
             IdleStrategy present = isStandingIn ? driving : usual;

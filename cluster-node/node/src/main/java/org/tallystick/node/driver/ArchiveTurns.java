@@ -13,14 +13,15 @@ import org.tallystick.codecs.internal.Doorbell;
 import org.tallystick.node.internal.DriverStreams;
 
 /**
- * Decides when an archive that has its own thread runs, and on which thread. It runs when a stream that it reads has grown. Small
- * batches on a fast disk are {@linkplain ArchiveLoan recorded by the node's thread}; for all else the archive's is woken.
+ * Decides when an archive that has its own thread runs, and on which thread. The archive runs when a stream that it
+ * reads has grown. {@link #run} records {@linkplain ArchiveLoan on the node's thread} while the disk is fast.
+ * {@link #wake} and control requests wake the archive's thread. Only for the thread that owns the node.
  */
 public final class ArchiveTurns {
-    /** Events that nobody reads are recorded with the log, or once for every 256 KiB. */
+    /** Without a replay, events are recorded along with the log, or else once for every 256 KiB. */
     private static final int UNREAD_EVENTS_SHIFT = 18;
 
-    /** Beside a longer sync, two context switches cost little, and the node has better things to do than wait. */
+    /** Next to a longer sync, two context switches cost little, and blocking the node costs more. */
     private static final long SLOW_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private static final int SLOW_IN_A_ROW = 8;
@@ -46,7 +47,7 @@ public final class ArchiveTurns {
     private int slowTurns;
     private long retryNs = System.nanoTime();
 
-    /** The archive's thread listens to the bell. */
+    /** {@code bell} wakes the archive's thread, which runs {@code nodeRound} while standing in. */
     public ArchiveTurns(DriverPump pump, Doorbell bell, Runnable nodeRound) {
         this.pump = pump;
         this.streams = pump.streams;
@@ -54,14 +55,17 @@ public final class ArchiveTurns {
         loan = new ArchiveLoan(this::runArchive, nodeRound, bell);
     }
 
-    /** Call it before the archive's thread starts. */
+    /** Call before the archive's thread starts. {@code moveData} runs the recordings and replays once. */
     public void onLaunch(Agent archive, IntSupplier moveData, Archive.Context itsContext) {
         conductor = archive;
         dataRound = moveData;
         context = itsContext;
     }
 
-    /** A part of the node's round that works only for a stand-in, whose round may be waiting for its own archive. */
+    /**
+     * Runs the archive within a stand-in's duty cycle once the stalled sync has returned, and otherwise does nothing.
+     * That duty cycle may be waiting for the archive, which no other thread would run.
+     */
     public int serveStandIn() {
         try {
             return loan.ownsBoth() ? conductor.doWork() : 0;
@@ -75,6 +79,7 @@ public final class ArchiveTurns {
         return dataRound.getAsInt();
     }
 
+    /** Detects new work by comparing sums of stream positions: one for data to record, one for the conductor. */
     @SuppressWarnings("PMD.ForLoopCanBeForeach") // An iterator would allocate.
     private void findWork(long logEnd) {
         long data = logEnd;
@@ -105,12 +110,12 @@ public final class ArchiveTurns {
         return context != null && context.replaySessionCounter().get() > 0;
     }
 
-    /** A replay may have waited for the room that a window has gained. */
+    /** Marks the archive as due if a replay is active, which may have been waiting for flow control. */
     public void onWindowsMoved() {
         isDue |= hasReplays();
     }
 
-    /** Leaves any new work to the archive's thread. {@code logEnd} is how far a leader has released its log. */
+    /** Wakes the archive's thread if there is new work. {@code logEnd} is how far a leader has released the log. */
     public void wake(long logEnd) {
         findWork(logEnd);
         if (isDue || needsConductor) {
@@ -118,7 +123,10 @@ public final class ArchiveTurns {
         }
     }
 
-    /** Does any new work on this thread if it can, between two rounds of the node. Returns the work count. */
+    /**
+     * Records and replays new data on the calling thread if possible, and wakes the archive's thread for the rest. Call
+     * between two duty cycles of the node. May block in a sync. Returns the work count.
+     */
     public int run(long logEnd) {
         findWork(logEnd);
         int work = 0;
@@ -140,7 +148,7 @@ public final class ArchiveTurns {
         bell.ring();
     }
 
-    /** The last {@link #run} has synced the log. */
+    /** Notes that the last {@link #run} synced the log. Several slow syncs in a row suspend borrowing. */
     public void onSynced() {
         slowTurns = lastTurnNs > SLOW_NS ? slowTurns + 1 : 0;
         if (slowTurns >= SLOW_IN_A_ROW) {

@@ -5,30 +5,30 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Finds the shortest interval between batches at which commits do not stall. Hosts, CPU quotas and cloud disks enforce their
- * limits by stopping the machine or the disk for milliseconds. The interval grows while that happens, and otherwise shrinks,
- * ever faster, to 0.
+ * Finds the shortest interval between batches at which commits do not stall. Hosts, CPU quotas and cloud disks enforce
+ * their limits by pausing the machine or the disk for milliseconds. The interval grows while such pauses occur, and
+ * otherwise shrinks, ever faster, to 0. Only for the thread that owns the node.
  */
 public final class BatchInterval {
     public static final Duration DEFAULT_LONGEST = Duration.ofMillis(2);
 
-    /** Stalls may have another cause, so the price of the attempt is limited to this many typical commit times. */
+    /** Caps the interval, in typical commit times, because stalls may have a cause that pacing cannot remove. */
     private static final int LONGEST_IN_COMMITS = 3;
 
-    /** A commit has stalled if it takes this much longer than twice the typical time. */
+    /** A commit counts as stalled if its time exceeds twice the typical time by this much. */
     private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private static final long SPAN_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    /** Collections, compilers and other programs also stall commits, but for less than this share of the time. */
+    /** Garbage collection, compilers and other programs stall commits too, but for less than this share of time. */
     private static final double DISK_LIMIT_SHARE = 0.25;
 
     private static final double MOST_GROWTH = 0.12;
 
-    /** Up to this many typical commit times, an interval costs little, and is given up slowly. */
+    /** An interval of up to this many typical commit times costs little latency, and so shrinks slowly. */
     private static final double CHEAP_IN_COMMITS = 2.25;
 
-    /** Spans without a stall, after which a cheap and a costly interval shrink fastest. */
+    /** The number of spans without a stall after which a cheap interval, or a costly one, shrinks fastest. */
     private static final double CHEAP_PATIENCE = 400;
 
     private static final double COSTLY_PATIENCE = 8;
@@ -40,7 +40,7 @@ public final class BatchInterval {
     private final LongSupplier withheldNs;
     private long intervalNs;
 
-    /** A running estimate of the median. */
+    /** A running estimate of the median commit time. */
     private long typicalNs;
 
     private long spanBeganNs;
@@ -59,7 +59,7 @@ public final class BatchInterval {
         return intervalNs;
     }
 
-    /** A batch was committed so long after its release. */
+    /** Takes the time from a batch's release to its commit, and adapts the interval at the end of each span. */
     void onCommit(long durationNs, long nowNs) {
         typicalNs =
                 typicalNs == 0 ? durationNs : typicalNs + Long.signum(durationNs - typicalNs) * (1 + typicalNs / 64);
@@ -73,7 +73,7 @@ public final class BatchInterval {
         }
         long spanNs = nowNs - spanBeganNs;
         if (spanNs >= SPAN_NS) {
-            // A market that is too slow to be paced teaches nothing.
+            // Commits that are much further apart than the longest interval say nothing about pacing.
             if (spanNs / commits < 2 * longestNs) {
                 long withheldInSpanNs = withheldNs.getAsLong() - withheldBeforeNs;
                 long punishedNs =

@@ -3,15 +3,15 @@ package org.tallystick.node.driver;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Spaces the batches of a leader's log, each of which costs every member a sync. Orders are appended as they arrive, but neither
- * sent nor recorded until their batch is released. The interval is a mean: a short burst after a pause does not wait. For the
- * node's thread.
+ * Spaces the batches of a leader's log, each of which costs every member a sync. Orders are appended on arrival, but
+ * neither sent nor recorded until their batch is released. The interval is a mean, so a short burst after a pause does
+ * not wait. Only for the thread that owns the node, except for {@link #recordingLimit}.
  */
 public final class BatchPacer {
-    /** Unused intervals that are saved up. */
+    /** How many unused intervals can be saved up for a burst. */
     private static final int BURST = 8;
 
-    /** A held batch leaves at most so long after it is due, because a sleep's timeout is in whole milliseconds. */
+    /** How late a held batch can leave, because a selector's timeout is in whole milliseconds. */
     private static final long LATEST_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final BatchInterval interval;
@@ -27,7 +27,7 @@ public final class BatchPacer {
         nextNs = nowNs - LATEST_NS;
     }
 
-    /** Whether the log may be sent up to its end. */
+    /** Releases the log up to {@code logEnd} if a batch is due. Returns whether the log may be sent that far. */
     public boolean release(long logEnd, long nowNs) {
         if (logEnd == releasedEnd) {
             return true;
@@ -47,7 +47,7 @@ public final class BatchPacer {
         return true;
     }
 
-    /** After each round. A commit's time says something about the disk only while {@code isSteady}. */
+    /** Call after each duty cycle. Times a commit only while {@code isSteady}: otherwise the time misleads. */
     public void onRound(long commitPosition, boolean isSteady, long nowNs) {
         isTiming &= isSteady;
         if (isTiming && commitPosition >= timedEnd) {
@@ -60,17 +60,20 @@ public final class BatchPacer {
         return releasedEnd;
     }
 
-    /** The bytes of the last batch. */
+    /** The length of the last released batch, in bytes. */
     public long lastLength() {
         return lastLength;
     }
 
-    /** The time until the next batch may leave; 0 or less if it may leave now. */
+    /** The time until the next batch is due; 0 or less if a batch may leave now. */
     public long remainingNs(long nowNs) {
         return nextNs - nowNs;
     }
 
-    /** How far the archive may record the log. The limit expires by itself, so it cannot outlive a term. For any thread. */
+    /**
+     * The position up to which the archive may record the log. The limit expires soon after the next batch is due, so a
+     * former leader's limit cannot block recording in a later term. For any thread.
+     */
     public long recordingLimit(long nowNs) {
         return nowNs - nextNs < LATEST_NS ? releasedEnd : Long.MAX_VALUE;
     }

@@ -10,11 +10,12 @@ import org.agrona.concurrent.status.AtomicCounter;
 import org.tallystick.node.internal.PollerInternals;
 
 /**
- * Lets a media driver with many streams read more datagrams in a round. Aeron takes one from each socket, and then visits
- * every stream. With hundreds of streams on one socket, their heartbeats alone can then come faster than they are read.
+ * Lets a media driver with many streams read more datagrams in a duty cycle. Aeron reads one datagram from each socket,
+ * and then visits every stream. With hundreds of streams on one socket, heartbeats alone can then arrive faster than
+ * the driver reads. The extra reads run on the thread of the receiver or sender.
  */
 public final class CrowdedSockets extends DutyCycleTracker {
-    /** With fewer streams, a round is short and stays as Aeron has it. */
+    /** With fewer streams, a duty cycle is short and needs no extra reads. */
     private static final int CROWD = 32;
 
     private static final int READS_A_STREAM = 2;
@@ -24,7 +25,7 @@ public final class CrowdedSockets extends DutyCycleTracker {
     private final PollerInternals agent;
     private final DutyCycleTracker next;
 
-    /** Changes when Aeron's own read finds something. */
+    /** A counter that changes when Aeron's own read finds a datagram. */
     private final AtomicCounter received;
 
     private final IntConsumer onBytes;
@@ -39,7 +40,7 @@ public final class CrowdedSockets extends DutyCycleTracker {
         next = agent.tracker.get();
     }
 
-    /** For data, and for the status messages that acknowledge it. */
+    /** Adds the extra reads to the receiver, for data, and to the sender, for status messages. */
     public static void install(MediaDriver driver) {
         AtomicCounter bytes = driver.context().systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED);
         new CrowdedSockets(PollerInternals.ofReceiver(driver.context()), bytes, bytes::getAndAddRelease).install();
@@ -48,7 +49,10 @@ public final class CrowdedSockets extends DutyCycleTracker {
         new CrowdedSockets(PollerInternals.ofSender(driver.context()), messages, read -> {}).install();
     }
 
-    /** Aeron asks for lost data again after 0.1 ms. After a crowded socket has overflowed, that would swamp all senders. */
+    /**
+     * Returns NAK delays whose retry grows with the number of streams. Aeron repeats a NAK after 0.1 ms, which would
+     * swamp all senders after a crowded socket has overflowed.
+     */
     public static FeedbackDelayGenerator nakDelays(MediaDriver.Context driver, IntSupplier streams) {
         return new FeedbackDelayGenerator() {
             @Override
@@ -72,7 +76,7 @@ public final class CrowdedSockets extends DutyCycleTracker {
 
     @Override
     public void reportMeasurement(long durationNs) {
-        // The first measurement has no beginning.
+        // The first measurement has no start time, so report 0.
         next.reportMeasurement(rounds == 0 ? 0 : durationNs);
         rounds++;
         if (rounds % COUNT_EVERY == 0) {

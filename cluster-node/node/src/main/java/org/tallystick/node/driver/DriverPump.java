@@ -24,32 +24,32 @@ import org.tallystick.node.internal.DriverSockets;
 import org.tallystick.node.internal.DriverStreams;
 
 /**
- * Runs a media driver by events. Aeron's own duty cycle polls two selectors and visits every stream twice, to move one datagram.
- * This reads the sockets that are ready, sends the streams that have data, and leaves the full cycle to {@link #maintain}.
- * One thread at a time.
+ * Runs a media driver in response to events. Aeron's own duty cycle polls two selectors and visits every stream twice,
+ * to move one datagram. The pump reads only the ready sockets, sends only the streams that have data, and leaves the
+ * full cycle to {@link #maintain}. Not thread-safe: the caller must own the media driver.
  */
 public final class DriverPump implements AutoCloseable {
-    /** A thread that stays awake asks this often which sockets are ready. */
+    /** How often a thread that does not sleep polls the selector for ready sockets. */
     private static final long SELECT_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(25);
 
     private static final long MAINTENANCE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(4);
 
-    /** Loss recovery and new streams take several steps, so maintenance runs in the rounds after them too. */
+    /** Loss recovery and new streams take several steps, so maintenance runs in this many duty cycles in a row. */
     private static final int STEPS = 3;
 
-    /** Half of the smallest window. Only maintenance moves the windows on. */
+    /** Half of the smallest flow-control window. Maintenance is due after this much, to advance the windows. */
     private static final int MAINTENANCE_BYTES = 16 << 10;
 
-    /** Windows count as possibly full for this long after that many bytes. */
+    /** How long windows count as possibly full after {@link #MAINTENANCE_BYTES} have made maintenance due. */
     private static final long BULK_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** For each socket or stream in one call, so that the others get their turn. */
+    /** The limit for one socket or stream in one call, so that the others get a turn. */
     private static final int MOST_DATAGRAMS = 64;
 
-    /** A longer datagram holds a batch. */
+    /** The longest datagram that counts as a single message. A longer one is taken for a batch. */
     private static final int SINGLE_LENGTH = 512;
 
-    /** After this many in a row, the thread is behind, and reads the rest together. */
+    /** After this many single reads in one duty cycle, the thread is behind, and reads the rest in bulk. */
     private static final int MOST_SINGLES = 32;
 
     private static final int CONSENSUS_STREAM_ID = ConsensusModule.Configuration.consensusStreamId();
@@ -79,7 +79,7 @@ public final class DriverPump implements AutoCloseable {
     private boolean isSenderDue;
     private long bulkNs = selectedNs;
 
-    /** The driver has no thread, and has not run yet. {@code maySend} can hold back the data of a stream for a moment. */
+    /** The driver must have no thread, and must not have run yet. {@code maySend} can hold back a stream briefly. */
     public DriverPump(MediaDriver.Context driver, Predicate<NetworkPublication> maySend) {
         this.maySend = maySend;
         streams = new DriverStreams(driver);
@@ -105,12 +105,12 @@ public final class DriverPump implements AutoCloseable {
         return isWoken;
     }
 
-    /** A sender may wait for the room that this thread has made since the last maintenance. Returns the work count. */
+    /** Advances the windows under load, because a sender may be waiting for free space. Returns the work count. */
     public int beforeSleep() {
         return isUnderLoad() ? moveWindows() : 0;
     }
 
-    /** Whether enough data flows to fill a window. */
+    /** Whether enough data has flowed recently to fill a flow-control window. */
     public boolean isUnderLoad() {
         return receiverClock.nanoTime() - bulkNs < BULK_NS;
     }
@@ -132,7 +132,7 @@ public final class DriverPump implements AutoCloseable {
         return !ready.isEmpty();
     }
 
-    /** Reads what has arrived. A node continues with {@link #receiveNext}. Returns the number of bytes. */
+    /** Starts a duty cycle's reads, and returns the byte count. A node continues with {@link #receiveNext}. */
     public int receive() {
         long nowNs = System.nanoTime();
         receiverClock.update(nowNs);
@@ -145,8 +145,9 @@ public final class DriverPump implements AutoCloseable {
     }
 
     /**
-     * Reads each ready socket up to the next single message of a client. Aeron polls clients in turn, so their orders keep the sequence of
-     * their arrival only if the caller takes each one before it reads on. Returns 0 when the round has read enough.
+     * Reads each ready socket up to the next single message of a client. Aeron polls clients round-robin, so orders
+     * keep their arrival order only if the caller polls the ingress after each call. Returns the byte count, which is 0
+     * once this duty cycle has read enough.
      */
     public int receiveNext() {
         int bytes = 0;
@@ -167,7 +168,7 @@ public final class DriverPump implements AutoCloseable {
         return bytes;
     }
 
-    /** Returns whether it is a single message of a client. */
+    /** Schedules any maintenance that a datagram needs. Returns whether the datagram is a client's single message. */
     private boolean onDatagram(SelectionKey socket, int length) {
         if (!DriverSockets.receivesData(socket)) {
             steps = Math.max(steps, 1);
@@ -182,7 +183,7 @@ public final class DriverPump implements AutoCloseable {
                 && length <= SINGLE_LENGTH;
     }
 
-    /** Sends what was written, and returns the number of bytes. Reports leave before the commit notices to followers. */
+    /** Sends unsent data, and returns the byte count. Consensus messages go last, so that reports leave sooner. */
     public int send() {
         isHolding = false;
         int bytes = send(false) + send(true);
@@ -241,7 +242,7 @@ public final class DriverPump implements AutoCloseable {
             work = steps + run(streams.conductor) + run(streams.receiver);
             isSenderDue = true;
         }
-        // The sender would also send what is held back.
+        // Aeron's sender would also send the data that is held back.
         if (isSenderDue && !isHolding) {
             isSenderDue = false;
             work += run(streams.sender);
@@ -249,7 +250,7 @@ public final class DriverPump implements AutoCloseable {
         return work;
     }
 
-    /** Moves the windows on at once, for a caller that may be waiting for room. Returns 0 if none has moved. */
+    /** Advances the flow-control windows at once, for a caller that may need free space. Returns the work count. */
     public int moveWindows() {
         int work = run(streams.conductor);
         return work == 0 ? 0 : work + run(streams.receiver);
@@ -266,7 +267,7 @@ public final class DriverPump implements AutoCloseable {
         }
     }
 
-    /** Grows with all that a stream's length does not show: a filled gap, a new stream, a response to a command. */
+    /** A count that grows with events that stream positions do not show: a filled gap, a new stream, a command. */
     long changes() {
         return changes;
     }
@@ -279,7 +280,7 @@ public final class DriverPump implements AutoCloseable {
         return bytesReceived.getPlain();
     }
 
-    /** Call it before the driver closes. */
+    /** Separates the driver's selectors again. Call before the driver closes. */
     @Override
     public void close() {
         sockets.close();

@@ -19,9 +19,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * A sending socket that follows the names of its receivers to new addresses. Aeron resolves a name again only after 5 s
- * of silence, and each new publication on the socket restarts that timer. So a client that retries every 3 s would
- * never find a member that has moved.
+ * A sending socket that follows the host names of receivers to new addresses. Aeron resolves a name again only after 5
+ * s of silence, and each new publication on the socket restarts that timer. So a client that retries every 3 s would
+ * never find a member that has moved. The callbacks run on the thread of the driver's sender.
  */
 public final class FollowingEndpoint extends SendChannelEndpoint {
     private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -44,7 +44,7 @@ public final class FollowingEndpoint extends SendChannelEndpoint {
         }
     }
 
-    /** Lets a driver find and follow names so. Endpoints that the operator has named stay, and follow as Aeron's do. */
+    /** Makes a driver resolve through {@code names}, and use this endpoint unless the operator has set a supplier. */
     public static void install(MediaDriver.Context context, HostNames names) {
         context.nameResolver(names);
         if (System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null) {

@@ -3,8 +3,8 @@ package org.tallystick.node.driver;
 import io.aeron.protocol.DataHeaderFlyweight;
 
 /**
- * Notices a datagram that does not continue its stream, so that the driver looks for loss at once. It is only a hint: streams may
- * evict each other from its table, and the driver's timer finds what it misses.
+ * Detects a datagram that arrives out of sequence, so that the media driver checks for loss at once. The result is only
+ * a hint: streams can evict each other from the table, and periodic maintenance finds any missed gap.
  */
 final class GapWatch {
     private static final int SLOTS = 1024;

@@ -1,14 +1,14 @@
 package org.tallystick.node.driver;
 
-/** Tells whether so many commands arrive that throughput matters more than the latency of one. */
+/** Detects a command rate at which throughput matters more than the latency of one command. Not thread-safe. */
 public final class HeavyLoad {
 
     private static final long SPAN_NS = 20_000_000;
 
-    /** That is 50,000 orders a second.  */
+    /** The mean gap between commands at 50,000 a second. */
     private static final long GREAT_LOAD_NS_A_COMMAND = 20_000;
 
-    /** That is 250,000 orders a second. */
+    /** The mean gap between commands at 250,000 a second. */
     private static final long SATURATING_NS_A_COMMAND = 4_000;
 
     private long lookedNs;
@@ -21,6 +21,7 @@ public final class HeavyLoad {
         lookedCommands = commands;
     }
 
+    /** Whether the load was heavy in the last complete span. {@code commands} is a running total. */
     public boolean isPresent(long nowNs, long commands) {
         if (nowNs - lookedNs >= SPAN_NS) {
             isLoadGreat = commands - lookedCommands >= (nowNs - lookedNs) / GREAT_LOAD_NS_A_COMMAND;

@@ -6,16 +6,16 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.AgentInvoker;
 
 /**
- * Runs the media driver of a stopping node a moment longer, so that others learn of the stop. Followers elect at once
- * when the log's stream ends, and readers switch to another node when their replay does. Aeron signals the end of a
- * stream with its next heartbeat, 100 ms after the last data.
+ * Runs the media driver of a stopping node a moment longer, so that peers learn of the stop. Followers start an
+ * election as soon as the log's stream ends, and readers switch nodes when a replay ends. Aeron signals the end of a
+ * stream with the next heartbeat, 100 ms after the last data. For the thread that closes the node.
  */
 public final class LastDatagrams {
     private static final long SENT_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long ONE_HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(120);
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(500);
 
-    /** Others may keep sending, so a driver might never run out of work. */
+    /** Limits each burst of duty cycles: peers may keep sending, so the driver might never run out of work. */
     private static final int MOST_ROUNDS = 1_000;
 
     /** Null if the driver has its own threads. */
@@ -39,7 +39,7 @@ public final class LastDatagrams {
         long beganNs = System.nanoTime();
         boolean isOver = false;
         while (!isOver) {
-            // The clock is read before the rounds, so that a thread that stalled still runs them.
+            // Read the clock first, so that a thread that has stalled still runs the driver once more.
             isOver = System.nanoTime() - beganNs >= durationNs;
             int rounds = 0;
             while (invoker != null && rounds < MOST_ROUNDS && invoker.invoke() > 0) {

@@ -5,15 +5,15 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Where a socket sends that was given a host's name; decides when it follows the name to another address. */
+/** A destination that was given by host name. Decides when the socket switches to the name's new address. */
 final class NamedTarget {
-    /** A receiver sends its status five times a second. */
+    /** A receiver counts as silent after this time. A live one sends five status messages a second. */
     static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /**
-     * How long a name must have had another address before a responsive receiver is abandoned. That may be another
-     * process, which has inherited the address. But for some seconds after a move, a name server may also return the
-     * old one.
+     * How long a name must resolve to another address before a responsive receiver is abandoned. That receiver may be
+     * another process, which has inherited the address. But for some seconds after a move, a name server may still
+     * return the old address.
      */
     static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -36,7 +36,7 @@ final class NamedTarget {
         agreedNs = nowNs;
     }
 
-    /** The target of an endpoint {@code host:port}; null if its address cannot change. */
+    /** Returns the target for an endpoint {@code host:port}, or null if the address cannot change. */
     static NamedTarget of(String endpoint, InetSocketAddress address, long nowNs) {
         String host = endpoint.substring(0, Math.max(0, endpoint.lastIndexOf(':')));
         return host.isEmpty() || "localhost".equals(host) || HostNames.isAddress(host)
@@ -50,7 +50,7 @@ final class NamedTarget {
         }
     }
 
-    /** The address to which it moves now, or null. {@code names} gives the last address of a name, or null. */
+    /** Returns the address to switch to now, or null. {@code names} returns a host's last known address, or null. */
     InetSocketAddress move(Function<String, InetAddress> names, long nowNs) {
         boolean isSilent = nowNs - heardNs >= SILENCE_NS;
         if (!isSilent && nowNs - checkedNs < CHECK_NS) {

@@ -12,17 +12,17 @@ import org.tallystick.codecs.internal.DrivenDriver;
 import org.tallystick.codecs.internal.WakingIdle;
 
 /**
- * Runs a client's media driver, on its own thread or on those of its clients. It sleeps until a datagram arrives or a client
- * rings, and it wakes the clients when it has something for them.
+ * Runs a client's media driver, either on a dedicated thread or on the clients' threads. A lock admits one thread at a
+ * time. That thread sleeps until a datagram arrives or a client rings, and wakes the clients when data is ready.
  */
 public final class QuietDriver implements AutoCloseable {
-    /** For clients that do not ring. */
+    /** The longest sleep while clients may not ring, and so must be polled. */
     private static final long LONGEST_SLEEP_MS = 4;
 
-    /** Once its clients ring, only its own timers need a timeout. */
+    /** The longest sleep once clients ring: only the driver's own timers then need a timeout. */
     private static final long LONGEST_REST_MS = 10;
 
-    /** Enough for all that a client writes, or asks of the driver, in one poll. */
+    /** Enough duty cycles for everything that a client writes, or asks of the driver, in one poll. */
     private static final int MOST_ROUNDS = 1024;
 
     /** How long a driver in the background lets a stream's datagrams collect. */
@@ -44,18 +44,18 @@ public final class QuietDriver implements AutoCloseable {
     private long collectedNs;
     private long collectedBytes;
 
-    /** The driver has no thread, and has not run yet. */
+    /** The driver must have no thread, and must not have run yet. */
     public QuietDriver(MediaDriver.Context context) {
         this.context = context;
         pump = new DriverPump(context, stream -> true);
     }
 
-    /** Gives the driver its own thread. */
+    /** Starts a dedicated thread for the driver. */
     public void start() {
         new Thread(this::run, "client-driver").start();
     }
 
-    /** The same for readers that no order depends on. The driver takes a steady stream in batches, not a datagram at a time. */
+    /** Like {@link #start}, for readers that no order waits for. A steady stream is then read in batches. */
     public void startInBackground() {
         isInBackground = true;
         requestedNs = System.nanoTime();
@@ -73,13 +73,13 @@ public final class QuietDriver implements AutoCloseable {
         }
     }
 
-    /** For one client of a driver that has its own thread. */
+    /** Returns an idle strategy for one client of a driver that has a dedicated thread. */
     public IdleStrategy newClientIdle() {
         longestMs = LONGEST_REST_MS;
         return new WakingIdle(arrivals, requests);
     }
 
-    /** For one client of a driver without a thread. It runs the driver, unless another client does just then. */
+    /** Returns an idle strategy for one client, which runs the driver unless another client is doing so. */
     public IdleStrategy newDrivingIdle() {
         return new Driving(newClientIdle());
     }
@@ -98,8 +98,8 @@ public final class QuietDriver implements AutoCloseable {
     }
 
     /**
-     * Sleeps while datagrams collect, and returns whether it did. The sleep ends before an eighth of the window has arrived at the recent
-     * rate, so a replay that catches up loses no speed.
+     * Sleeps while datagrams collect in the socket, or returns false if that does not pay. The sleep ends before an
+     * eighth of the window has arrived at the recent rate, so a replay that catches up loses no speed.
      */
     private boolean collect() {
         long nowNs = System.nanoTime();
@@ -133,14 +133,14 @@ public final class QuietDriver implements AutoCloseable {
         do {
             work += pump.send() + pump.maintain();
         } while (pump.streams.hasCommands() && ++rounds < MOST_ROUNDS);
-        // Much work may have made room for a client under back pressure.
+        // Much work may have freed space for a client under back pressure.
         if (hadCommands || rounds > 0 || pump.bytesReceived() != receivedBefore || work >= context.mtuLength() / 2) {
             arrivals.ring();
         }
         return work;
     }
 
-    /** Returns when no thread runs the driver any more. Call it before the driver closes. */
+    /** Waits until no thread runs the driver. Call before the driver closes, from any thread. */
     @Override
     public void close() {
         isClosed = true;

@@ -6,25 +6,25 @@ import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 
 /**
- * How the one thread of a sleeping node idles between its rounds. Each wake-up costs CPU time, so a nearly idle node
- * sleeps until a datagram arrives, or until its own heartbeats and timers need a round. A node in use has short
- * timeouts instead, because some things that it then waits for cause no wake-up, such as the end of a rate limit's pause.
+ * Chooses how the thread of a sleeping node idles between duty cycles. Each wake-up costs CPU time, so a nearly idle
+ * node <em>rests</em>: it sleeps until a datagram arrives, or until heartbeats and timers need a duty cycle. A node in
+ * use has short timeouts instead, because some events wake nobody, such as the end of a rate limit's pause.
  */
 public final class QuietRest {
     private static final long LONGEST_REST_MS = 30;
 
-    /** As many as there are heartbeats. */
+    /** Equals the number of heartbeats in a heartbeat timeout, so that no rest outlasts a heartbeat interval. */
     private static final int RESTS_IN_HEARTBEAT_TIMEOUT = 10;
 
     private static final long SPAN_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** In one span. Nodes and idle sessions send a few by themselves. */
+    /** This many commands in one span mean that the node is in use. Nodes and idle sessions alone send fewer. */
     private static final int COMMANDS_IN_USE = 8;
 
-    /** The media driver and the archive count bytes as work. A replay or a snapshot has more, and heartbeats have less. */
+    /** A work count, mostly bytes, that a replay or a snapshot exceeds and heartbeats do not. */
     private static final int WORK_IN_USE = 2048;
 
-    /** Java optimizes a method after 5,000 calls. A node that rested earlier would run slow rounds for a long time. */
+    /** The JVM optimizes a method after 5,000 calls. Resting earlier would keep the duty cycle slow for long. */
     static final int ROUNDS_BEFORE_REST = 8000;
 
     private final IntConsumer inUse;
@@ -37,7 +37,7 @@ public final class QuietRest {
     private int rounds;
     private boolean isTrading;
 
-    /** {@code awaitDatagram} gets the milliseconds that it may wait. */
+    /** {@code inUse} idles a node in use, given the work count. {@code awaitDatagram} rests, given milliseconds. */
     public QuietRest(IntConsumer inUse, LongConsumer awaitDatagram, Duration heartbeatTimeout, long nowNs) {
         this.inUse = inUse;
         this.awaitDatagram = awaitDatagram;
@@ -51,7 +51,7 @@ public final class QuietRest {
         return isTrading;
     }
 
-    /** After each round. {@code commands} counts from the node's start; {@code mayRest} is false in an election, say. */
+    /** Call after each duty cycle. {@code commands} is a running total; {@code mayRest} is false in an election. */
     public void idle(int work, long commands, boolean mayRest, long nowNs) {
         rounds = Math.min(rounds + 1, ROUNDS_BEFORE_REST);
         if (!mayRest
