@@ -3,10 +3,11 @@ package org.tallystick.client.trading;
 import org.tallystick.codecs.types.Side;
 
 /**
- * A trade of an order that an operator has cancelled. The order is unchanged: its {@link OrderDialog} still counts the
- * fill.
+ * A fill that an operator has cancelled (a trade bust). The order is unchanged, and the order's {@link Dialog} still
+ * counts the fill, so a program that keeps a position must reverse the fill itself. Price and quantity are in the
+ * instrument's smallest units.
  *
- * @param dialogId of the order, which may have ended; 0 where it is forgotten, or was never known to this client
+ * @param dialogId the {@link Dialog#id} of the order, which may have ended; 0 if the trader does not know the order
  */
 public record Bust(
         String symbol,

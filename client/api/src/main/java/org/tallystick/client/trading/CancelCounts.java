@@ -1,12 +1,13 @@
 package org.tallystick.client.trading;
 
 /**
- * What a mass cancel by conditions did.
+ * The result of a mass cancel by conditions, in numbers of orders.
  *
- * @param tooLate orders that had ended before their turn, and listed ids of no live order
+ * @param tooLate counts each order that ended before the mass cancel got there, and each listed id that names no live
+ *                order
  */
 public record CancelCounts(long cancelled, long tooLate) {
-    /** All orders that met the conditions. */
+    /** Returns the number of orders that met the conditions: {@link #cancelled} plus {@link #tooLate}. */
     public long found() {
         return cancelled + tooLate;
     }

@@ -23,9 +23,13 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 
 /**
- * The money of one account of a {@link Trader}: {@code trader.funds().available("USD").join()}. Each call asks the exchange,
- * after the orders that were sent before it. Symbols have no venue here. The futures fail with a {@link TradingException},
- * or with an {@link IllegalArgumentException} for an unknown symbol or a number that would have to be rounded.
+ * The balances, positions and transfers of one account of a {@link Trader}:
+ * {@code trader.funds().available("USD").join()}. Needs version 3 of the exchange's rules.
+ *
+ * <p>Call the methods on the trader's thread. Each request is sent after the trader's earlier orders, and no call
+ * blocks. Symbols have no venue suffix here, even with a {@link Router}. A future fails with a
+ * {@link TradingException}, or with an {@link IllegalArgumentException} for an unknown symbol or a number that would
+ * have to be rounded.
  */
 public final class Funds {
     private final VenueSession venue;
@@ -36,35 +40,39 @@ public final class Funds {
         this.accountId = accountId;
     }
 
-    /** The id of the account. */
+    /** Returns the id of the account. */
     public int accountId() {
         return accountId;
     }
 
-    /** Assets, cleared instruments with marks and own fee rates, and the account's balances and positions. */
+    /**
+     * Fetches the account's balances and positions, the assets, and the cleared instruments with mark prices and the
+     * account's fee rates.
+     */
     public CompletableFuture<ListedLedger> ledger() {
         return venue.money.read(session -> LedgerListing.ofAccount(session, accountId));
     }
 
-    /** Balance, hold, margin and available money, for each asset in which the account has any. */
+    /** Fetches the account's balance, hold, margin and available amount, for each asset in which there is any. */
     public CompletableFuture<List<Balance>> balances() {
         return ledger().thenApply(ledger -> ledger.balances(accountId));
     }
 
-    /** What the account may use for orders or withdraw; it may be negative. */
+    /** Fetches the amount of an asset, such as "USD", that is free for orders or withdrawals; may be negative. */
     public CompletableFuture<BigDecimal> available(String asset) {
         return ledger().thenApply(ledger ->
                 ledger.balance(accountId, asset(ledger, asset).id()).available());
     }
 
-    /** The positions in derivatives, with margins and liquidation prices. */
+    /** Fetches the account's positions in derivatives, with margins and liquidation prices. */
     public CompletableFuture<List<Position>> positions() {
         return ledger().thenApply(ledger -> ledger.positions(accountId));
     }
 
     /**
-     * What an order would need, and whether the money is there. Quantity and price are as a builder takes them. For a market
-     * order, give the best opposite price.
+     * Computes the fees and the hold or margin of an order, and whether the account has enough funds. Sends no order.
+     * Quantity and price are in the instrument's smallest units, and must be positive multiples of lot size and tick
+     * size. For a market order, pass the best opposite price.
      */
     public CompletableFuture<OrderCost> cost(String symbol, Side side, long quantity, long price) {
         return ledger().thenApply(ledger -> {
@@ -81,8 +89,9 @@ public final class Funds {
     }
 
     /**
-     * Sends one reduce-only market order against the position, and completes when that has ended. A part stays where the book
-     * is thin, or the position exceeds the instrument's greatest order. Without a position it fails as {@code NOT_REDUCING}.
+     * Closes a position with one reduce-only market order, and completes when that order has ended. Part of the
+     * position remains if the book is thin, or if the position exceeds the instrument's maximum order quantity. Without
+     * a position, the future fails with {@link RejectReason#NOT_REDUCING}.
      */
     public CompletableFuture<Dialog> close(String symbol) {
         return ledger().thenCompose(ledger -> {
@@ -111,8 +120,15 @@ public final class Funds {
     }
 
     /**
-     * Moves available money to another account of the participant. Wait for it before an order that needs the money. With a
-     * reference other than {@link Treasury#NO_REFERENCE}, it is safe to repeat (under version 3 of the rules, for 24 hours); a repetition within 24 hours completes with false.
+     * Transfers available money to another account of the participant. Wait for the result before you send an order
+     * that needs the money.
+     *
+     * @param amount    a positive decimal amount, such as 10.50
+     * @param reference an idempotency key that makes the transfer safe to repeat (under version 3 of the rules, only
+     *                  for 24 hours), or {@link Treasury#NO_REFERENCE}
+     * @return true if booked now; false for a repeat that the exchange recognises, for up to 24 hours. From version 4
+     *     of the rules, a later repeat fails with {@link RejectReason#REFERENCE_TOO_OLD}
+     * @throws IllegalArgumentException if {@code to} belongs to another trader, venue or shard
      */
     public CompletableFuture<Boolean> transfer(String asset, Funds to, BigDecimal amount, long reference) {
         if (!venue.equals(to.venue)) {
@@ -142,9 +158,12 @@ public final class Funds {
     }
 
     /**
-     * Gives every change of the account's cash from an event on, 1 being the first, and completes when it has reached
-     * the present. Its result is the event to resume from. Without the role view it comes from a feed process, and the
-     * key needs trade or read.
+     * Reads every change of the account's cash, from an event up to the present. A key without the role {@code view}
+     * reads from a feed process, and needs the role {@code trade} or {@code read}.
+     *
+     * @param fromSeq the sequence number of the first event to read; 1 for the whole history
+     * @param entries receives each change, inside {@link Trader#poll}
+     * @return the {@code fromSeq} with which a later call continues the statement
      */
     public CompletableFuture<Long> statement(long fromSeq, Consumer<StatementEntry> entries) {
         return venue.money.statement(accountId, fromSeq, entries);

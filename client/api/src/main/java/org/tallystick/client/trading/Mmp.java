@@ -17,17 +17,21 @@ import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * The market maker protections of one account of a {@link Trader}. They need version 5 of the rules.
+ * Manages the market maker protections (MMP) of one account of a {@link Trader}. A protection cancels the account's
+ * quotes, and orders marked {@code mmp()}, when those trade too much within a time window. New ones are then rejected
+ * during a freeze. Needs version 5 of the exchange's rules.
  *
  * <pre>{@code
  * trader.mmp().set(MmpLimits.within(Duration.ofSeconds(1)).quantityLimit("500")).join();
  * trader.mmp().reset();    // after TraderListener.onMmpTriggered
  * }</pre>
  *
- * <p>Changes keep their place among the trader's orders, so a quote may follow a reset at once. The futures fail with a {@link
- * TradingException}. An unknown symbol is an {@link IllegalArgumentException}, and nothing is sent.
+ * <p>Call the methods on the trader's thread. Changes are sent in order with the trader's orders, so a quote may follow
+ * a reset without waiting. A future completes when the exchange has applied the change, or fails with a
+ * {@link TradingException}. An unknown symbol throws an {@link IllegalArgumentException}, and nothing is sent.
  *
- * <p>Each shard or venue counts by itself, and a call without a symbol goes to all of them. If one fails, the others still apply it.
+ * <p>Each shard or venue counts fills separately, and a call without a symbol goes to every shard or venue. If one
+ * fails, the others still apply the change.
  */
 public final class Mmp {
     private static final String SET = "MmpRequest";
@@ -62,22 +66,22 @@ public final class Mmp {
         return send(target(symbol), SET, limits::writeTo);
     }
 
-    /** Sets or changes the protection of a group. Its name has up to 24 characters, and {@link #group} gives it instruments. */
+    /** Sets or changes the protection of a group, named by 1 to 24 characters. {@link #group} adds instruments. */
     public CompletableFuture<Void> setGroup(String group, MmpLimits limits) {
         return sendToAll(SET, naming(group).andThen(limits::writeTo));
     }
 
-    /** Moves instruments into a group that has a protection. Each is moved or rejected by itself. */
+    /** Moves instruments into a group that {@link #setGroup} has created. Each move succeeds or fails separately. */
     public CompletableFuture<Void> group(String group, String... symbols) {
         return move(naming(group), symbols);
     }
 
-    /** Takes instruments out of their groups. */
+    /** Takes each instrument out of the protection group to which the instrument belongs. */
     public CompletableFuture<Void> ungroup(String... symbols) {
         return move(NO_FIELDS, symbols);
     }
 
-    /** Removes the protection that covers all instruments together. Those of instruments and groups stay. */
+    /** Removes the protection that covers all instruments together. Protections of instruments and groups stay. */
     public CompletableFuture<Void> remove() {
         return sendToAll(SET, NO_FIELDS);
     }
@@ -87,27 +91,27 @@ public final class Mmp {
         return send(target(symbol), SET, NO_FIELDS);
     }
 
-    /** Removes a group and its protection. */
+    /** Removes the protection of a group, and dissolves the group. */
     public CompletableFuture<Void> removeGroup(String group) {
         return sendToAll(SET, naming(group));
     }
 
-    /** Ends the freezes and windows of all the account's protections. */
+    /** Resets all protections of the account: ends each freeze, and clears the quantities counted so far. */
     public CompletableFuture<Void> reset() {
         return sendToAll(RESET, NO_FIELDS);
     }
 
-    /** The same for all protections that cover an instrument. */
+    /** Resets every protection that covers an instrument: ends each freeze, and clears the counted quantities. */
     public CompletableFuture<Void> reset(String symbol) {
         return send(target(symbol), RESET, NO_FIELDS);
     }
 
-    /** The same for the protection of a group. */
+    /** Resets the protection of a group: ends the freeze, and clears the quantities counted so far. */
     public CompletableFuture<Void> resetGroup(String group) {
         return sendToAll(RESET, naming(group));
     }
 
-    /** The protections, by venue and age, after the requests that were sent before. */
+    /** Fetches the account's protections, ordered by venue and age. The list reflects all earlier requests. */
     public CompletableFuture<List<MmpStatus>> list() {
         CompletableFuture<Stream<MmpStatus>> all = completed(Stream.empty());
         for (VenueSession venue : venues) {

@@ -8,14 +8,16 @@ import org.tallystick.codecs.entry.ListedMmpDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
 
 /**
- * The settings of a market maker protection: {@code MmpLimits.within(Duration.ofSeconds(1)).quantityLimit("500")}. A protection can
- * span instruments, so its quantities are decimal numbers with up to four decimals, not counts of a smallest unit. The values are
- * checked when they are sent.
+ * The settings of a market maker protection, for {@link Mmp}:
+ * {@code MmpLimits.within(Duration.ofSeconds(1)).quantityLimit("500")}. A protection can span instruments, so the
+ * limits are decimal quantities with up to four decimals, not counts of a smallest unit. Ranges are checked only when
+ * the settings are sent.
  *
- * @param quantityLimit triggers when bought plus sold reaches it; null for none
- * @param netLimit      triggers when the difference between bought and sold reaches it; null for none
- * @param window        for how long fills are added up, from the first one; whole milliseconds
- * @param freeze        for how long protected orders are rejected after a trigger; zero until a reset
+ * @param quantityLimit the sum of bought and sold quantity that triggers the protection; null for no limit
+ * @param netLimit      the difference between bought and sold quantity that triggers the protection; null for no limit
+ * @param window        how long fills are added up, from the first fill; whole milliseconds, above zero
+ * @param freeze        how long protected orders are rejected after a trigger, in whole milliseconds; zero means until
+ *                      a reset
  */
 public record MmpLimits(BigDecimal quantityLimit, BigDecimal netLimit, Duration window, Duration freeze) {
     public MmpLimits {
@@ -23,22 +25,22 @@ public record MmpLimits(BigDecimal quantityLimit, BigDecimal netLimit, Duration 
         Objects.requireNonNull(freeze, "freeze");
     }
 
-    /** Begins with a window, and a freeze that lasts until a reset. Add one limit or both. */
+    /** Returns settings with this window, a freeze that lasts until a reset, and no limit yet. Add one or both. */
     public static MmpLimits within(Duration window) {
         return new MmpLimits(null, null, window, Duration.ZERO);
     }
 
-    /** A copy with this limit on bought plus sold, such as "2.5". */
+    /** Returns a copy with this limit on bought plus sold quantity, in decimal text such as "2.5". */
     public MmpLimits quantityLimit(String limit) {
         return new MmpLimits(new BigDecimal(limit), netLimit, window, freeze);
     }
 
-    /** A copy with this limit on the difference between bought and sold. */
+    /** Returns a copy with this limit on the difference between bought and sold quantity, such as "2.5". */
     public MmpLimits netLimit(String limit) {
         return new MmpLimits(quantityLimit, new BigDecimal(limit), window, freeze);
     }
 
-    /** A copy whose freeze ends by itself after this time. */
+    /** Returns a copy whose freeze ends this long after a trigger; with zero, only a reset ends the freeze. */
     public MmpLimits freeze(Duration time) {
         return new MmpLimits(quantityLimit, netLimit, window, time);
     }

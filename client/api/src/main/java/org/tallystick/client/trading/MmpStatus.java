@@ -5,17 +5,18 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A market maker protection as the exchange listed it. With neither a symbol nor a group, it covers the whole account.
+ * The state of one market maker protection, from {@link Mmp#list}. With neither a symbol nor a group, the protection
+ * covers the whole account.
  *
- * @param venue       the venue or shard that counts it; empty except at a {@link Router}
- * @param symbol      its one instrument, or null
- * @param group       the name of its group, or null
- * @param members     the symbols of that group at this venue
- * @param limits      its settings
- * @param bought      in the open window, rounded down to four decimals
- * @param sold        likewise
- * @param isFrozen    whether it rejects protected orders
- * @param frozenUntil the end of the freeze, by the exchange's clock; null without a freeze, or if only a reset ends it
+ * @param venue       the venue or shard that has the protection; empty unless the trader is a {@link Router}
+ * @param symbol      the instrument of a single-instrument protection, otherwise null
+ * @param group       the name of the protected group, otherwise null
+ * @param members     the symbols in the group at this venue; empty without a group
+ * @param limits      the protection's settings
+ * @param bought      the quantity bought in the open window, rounded down to four decimals
+ * @param sold        the quantity sold in the open window, rounded down to four decimals
+ * @param isFrozen    whether the exchange now rejects new orders that the protection covers
+ * @param frozenUntil the end of the freeze, by the exchange's clock; null if not frozen, or frozen until a reset
  */
 public record MmpStatus(
         String venue,

@@ -5,16 +5,17 @@ import java.time.Instant;
 import org.tallystick.codecs.types.MmpLimit;
 
 /**
- * A market maker protection has reached a limit. With neither a symbol nor a group, it covers the whole account.
+ * The notice that a market maker protection has reached a limit, so that the exchange cancels the protected orders.
+ * With neither a symbol nor a group, the protection covers the whole account.
  *
- * @param venue       the venue or shard whose orders are cancelled; empty except at a {@link Router}
+ * @param venue       the venue or shard whose orders are cancelled; empty unless the trader is a {@link Router}
  * @param accountId   the protected account
- * @param symbol      the protection's one instrument, or null
- * @param group       the name of its group, or null
+ * @param symbol      the instrument of a single-instrument protection, otherwise null
+ * @param group       the name of the protected group, otherwise null
  * @param limit       which limit was reached
- * @param bought      in the window, rounded down to four decimals
- * @param sold        likewise
- * @param frozenUntil the end of the freeze, by the exchange's clock; null if only a reset ends it
+ * @param bought      the quantity bought in the window, rounded down to four decimals
+ * @param sold        the quantity sold in the window, rounded down to four decimals
+ * @param frozenUntil the end of the freeze, by the exchange's clock; null if frozen until a reset
  */
 public record MmpTrigger(
         String venue,

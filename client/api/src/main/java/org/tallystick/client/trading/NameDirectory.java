@@ -31,9 +31,12 @@ import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.entry.ListedParticipantDecoder;
 import org.tallystick.codecs.types.ListKind;
 
-/** The instruments, assets, participants and accounts of one cluster, as they were last read. For one thread. */
+/**
+ * A cache of one cluster's instruments, assets, participants and accounts, by id and by name. {@link #read} fills the
+ * cache. Not thread-safe.
+ */
 public final class NameDirectory {
-    /** How users write the account without a name. */
+    /** The label that users write for an anonymous account, whose name is empty. */
     public static final String ANONYMOUS = "-";
 
     private final NameIndex<Tradable> instruments = new NameIndex<>(Tradable::id, Tradable::symbol);
@@ -50,7 +53,7 @@ public final class NameDirectory {
     private int maxAccounts;
     private NextIds nextIds = new NextIds(0, 0, 0);
 
-    /** Ids that were never used. Lower ones may be retired. Each is below 1 if it is unknown. */
+    /** Ids that were never used, for new definitions. Lower ids may be retired. A value below 1 means unknown. */
     public record NextIds(int instrument, int participant, int account) {}
 
     /** The roles of a participant, in the order of the bits of the schema's {@code Roles}. */
@@ -63,15 +66,18 @@ public final class NameDirectory {
         ALL_TRADERS,
         SIGNUP;
 
-        /** The bit set of some roles. */
+        /** Returns the bit set of the roles, as in {@link Participant#roles}. */
         public static int bits(Collection<Role> roles) {
             return roles.stream().mapToInt(role -> 1 << role.ordinal()).reduce(0, (a, b) -> a | b);
         }
     }
 
-    /** A participant, with its roles as bits, and the ids of those for whom it may open sessions. */
+    /**
+     * A participant. {@code roles} is a {@linkplain Role#bits bit set}, and {@code represented} has the ids of the
+     * other participants for which this one may open sessions.
+     */
     public record Participant(int id, String name, int roles, List<Integer> represented) {
-        /** One that represents nobody. */
+        /** Creates a participant that represents no other participant. */
         public Participant(int id, String name, int roles) {
             this(id, name, roles, List.of());
         }
@@ -83,12 +89,12 @@ public final class NameDirectory {
                     listed.participantId(), listed.name(), listed.roles().getRaw(), others);
         }
 
-        /** Whether it has this role. */
+        /** Returns whether the participant has the role. */
         public boolean has(Role role) {
             return (roles & 1 << role.ordinal()) != 0;
         }
 
-        /** {@return its roles in lower case} */
+        /** {@return the names of the participant's roles, in lower case, such as "all-traders"} */
         public List<String> roleNames() {
             return Stream.of(Role.values())
                     .filter(this::has)
@@ -97,15 +103,18 @@ public final class NameDirectory {
         }
     }
 
-    /** An account; its name is empty if it is anonymous. */
+    /** An account of a participant. The name of an anonymous account is empty. */
     public record Account(int id, int participantId, String name) {
-        /** {@return its name as users write it} */
+        /** {@return the account's name, or {@link NameDirectory#ANONYMOUS} if the name is empty} */
         public String label() {
             return name.isEmpty() ? ANONYMOUS : name;
         }
     }
 
-    /** Whether a text names an account or a session, as NAME or OWNER/NAME. An anonymous one is also "-" or OWNER. */
+    /**
+     * Returns whether a text refers to the account or session with this owner and name, as NAME or OWNER/NAME. An empty
+     * name also matches "-", "OWNER/-" and OWNER alone.
+     */
     public static boolean isName(String text, String owner, String name) {
         return text.equals(name)
                 || text.equals(owner + '/' + name)
@@ -113,9 +122,10 @@ public final class NameDirectory {
     }
 
     /**
-     * Reads some of {@code PARTICIPANTS}, {@code ACCOUNTS}, {@code INSTRUMENTS}, {@code CLEARING}, {@code ASSETS} and
-     * {@code DIRECTORY}. They replace their earlier versions together, once the last page has arrived. A list that the rules
-     * lack is skipped, so one of the first three must come first.
+     * Reads the given lists from the exchange, and replaces the cached versions together once the last page has
+     * arrived. The kinds are {@code PARTICIPANTS}, {@code ACCOUNTS}, {@code INSTRUMENTS}, {@code CLEARING},
+     * {@code ASSETS} and {@code DIRECTORY}. Begin with one of the first three: that list reveals the version of the
+     * exchange's rules, so that lists which the version lacks are skipped.
      */
     public CompletableFuture<NameDirectory> read(ListReader lists, ListKind... kinds) {
         List<RequestOutcome> pages = new ArrayList<>();
@@ -181,24 +191,24 @@ public final class NameDirectory {
         return pages.stream().flatMap(page -> page.all(type).stream());
     }
 
-    /** Sets the version of the rules and two capacity limits, for a caller that does not read lists. */
+    /** Sets {@link #rules}, {@link #maxInstruments} and {@link #maxAccounts}, for a caller that reads no lists. */
     public void genesis(int rulesVersion, int instrumentLimit, int accountLimit) {
         rules = new Rules(rulesVersion);
         maxInstruments = instrumentLimit;
         maxAccounts = accountLimit;
     }
 
-    /** {@return where the search for a free id begins} */
+    /** {@return the ids at which to begin a search for a free id, from the list {@code DIRECTORY}} */
     public NextIds nextIds() {
         return nextIds;
     }
 
-    /** Sets that, for a caller that does not read lists. */
+    /** Sets the ids at which to begin a search for a free id, for a caller that does not use {@link #read}. */
     public void nextIds(NextIds ids) {
         nextIds = ids;
     }
 
-    /** Adds an account. */
+    /** Adds an account to the cache. */
     public void put(Account account) {
         accounts.put(account);
         accountsOfOwners
@@ -206,7 +216,7 @@ public final class NameDirectory {
                 .put(account.name, account);
     }
 
-    /** Records that an instrument is cleared in an asset. */
+    /** Records the asset of a cleared instrument's prices and fees, for {@link #quoteAsset}. */
     public void putQuoteAsset(int instrumentId, int assetId) {
         quoteAssets.put(instrumentId, assetId);
     }
@@ -216,7 +226,7 @@ public final class NameDirectory {
         expired.add(instrumentId);
     }
 
-    /** Whether this is the symbol of an expired derivative, which the exchange delists for a new definition. */
+    /** Returns whether the symbol belongs to an expired derivative that a new definition would delist and replace. */
     public boolean givesWay(String symbol) {
         return rules.has(Rules.Feature.CHANGES)
                 && instruments.get(symbol) != null
@@ -228,7 +238,7 @@ public final class NameDirectory {
         return instruments;
     }
 
-    /** {@return the assets, which share ids and symbols with the instruments} */
+    /** {@return the assets} Assets and instruments share one namespace of ids and symbols. */
     public NameIndex<Asset> assets() {
         return assets;
     }
@@ -243,45 +253,45 @@ public final class NameDirectory {
         return accounts.all();
     }
 
-    /** The account with this id, or null. */
+    /** Returns the account with this id, or null. */
     public Account account(int id) {
         return accounts.get(id);
     }
 
-    /** A participant's accounts by name. Do not modify the map. */
+    /** Returns a participant's accounts by name; an anonymous account has the key "". Do not modify the map. */
     public Map<String, Account> accountsOf(int participantId) {
         return accountsOfOwners.getOrDefault(participantId, Map.of());
     }
 
-    /** {@return all accounts, by OWNER/NAME} */
+    /** {@return a new map of all accounts, keyed by OWNER/NAME; NAME is the {@link Account#label}} */
     public SortedMap<String, Account> accountsByOwner() {
         SortedMap<String, Account> all = new TreeMap<>();
         accounts().forEach(each -> all.put(participantName(each.participantId) + '/' + each.label(), each));
         return all;
     }
 
-    /** A participant's name, or its id if it is not listed. */
+    /** Returns a participant's name, or the id as text if the participant is unknown. */
     public String participantName(int id) {
         Participant participant = participants.get(id);
         return participant == null ? Integer.toString(id) : participant.name;
     }
 
-    /** The asset of an instrument's prices and fees; null if it is not cleared. */
+    /** Returns the asset of an instrument's prices and fees; null if the instrument is not known to be cleared. */
     public Asset quoteAsset(int instrumentId) {
         return assets.get(quoteAssets.get(instrumentId));
     }
 
-    /** How an instrument is cleared, as the list {@code CLEARING} had it; null if it is not there. */
+    /** Returns an instrument's clearing parameters from the list {@code CLEARING}; null if not listed there. */
     public ClearingTerms clearingTerms(int instrumentId) {
         return clearing.get(instrumentId);
     }
 
-    /** Whether an instrument is a derivative whose mark price no index protects. */
+    /** Returns whether an instrument is a live derivative whose mark price is not constrained by an index price. */
     public boolean isUnprotected(int instrumentId) {
         return unprotected.contains(instrumentId);
     }
 
-    /** {@return the rules in force} */
+    /** {@return the exchange's rules as last read; the newest version before the first read} */
     public Rules rules() {
         return rules;
     }
@@ -291,7 +301,7 @@ public final class NameDirectory {
         return maxInstruments;
     }
 
-    /** {@return the capacity limit on accounts; 0 if it is unknown} */
+    /** {@return the capacity limit on accounts; 0 if unknown} */
     public int maxAccounts() {
         return maxAccounts;
     }

@@ -13,10 +13,11 @@ import java.util.stream.Stream;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * The entries of one list, by id and by name. An entry that has left the list frees its name. Its id still resolves for
- * a while, because late reports may refer to it. For one thread; lookups allocate nothing.
+ * The entries of one list of a {@link NameDirectory}, by id and by name. A removed entry is no longer found by name.
+ * The last 256 removed entries are still found by id, because late reports may refer to those ids. Not thread-safe;
+ * lookups allocate nothing.
  *
- * @param <T> an entry
+ * @param <T> the type of the entries
  */
 public final class NameIndex<T> {
     private static final int MAX_DEPARTED = 256;
@@ -32,7 +33,7 @@ public final class NameIndex<T> {
         this.nameOf = nameOf;
     }
 
-    /** Adds, updates or renames an entry, and returns whether its name is new. */
+    /** Adds, updates or renames an entry. Returns true if no entry had that name before. */
     public boolean put(T entry) {
         T old = byId.put(idOf.applyAsInt(entry), entry);
         if (old != null && !nameOf.apply(old).equals(nameOf.apply(entry))) {
@@ -52,7 +53,7 @@ public final class NameIndex<T> {
         before.stream().filter(old -> !isListed(idOf.applyAsInt(old))).forEach(this::depart);
     }
 
-    /** Takes the entry with this id off the list, if it is there. */
+    /** Removes the entry with this id from the list; does nothing if there is no such entry. */
     public void remove(int id) {
         if (isListed(id)) {
             depart(byName.remove(nameOf.apply(get(id))));
@@ -73,12 +74,12 @@ public final class NameIndex<T> {
         }
     }
 
-    /** The entry with this id, or null. */
+    /** Returns the entry with this id, which may be a recently removed entry; null if there is none. */
     public T get(int id) {
         return byId.get(id);
     }
 
-    /** The entry with exactly this name, or null. */
+    /** Returns the current entry with exactly this name, or null. */
     public T get(String name) {
         return byName.get(name);
     }
@@ -88,7 +89,7 @@ public final class NameIndex<T> {
         return List.copyOf(byName.values());
     }
 
-    /** {@return a view of their names} */
+    /** {@return an unmodifiable view of the current entries' names} */
     public Set<String> names() {
         return Collections.unmodifiableSet(byName.keySet());
     }

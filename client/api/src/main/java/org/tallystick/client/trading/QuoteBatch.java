@@ -8,15 +8,15 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * Quotes by symbol, in any number of instruments and on any shards. A bad entry throws nothing: it is rejected by itself, and its old
- * quote is withdrawn.
+ * Builds quotes by symbol, for any number of instruments on any shards. A bad entry throws nothing: only that entry is
+ * rejected, and the instrument's old quote is withdrawn.
  *
  * <pre>{@code
  * trader.quotes().on("ABC").bid(100, 9_98).ask(100, 10_02).on("XYZ").bid("5", "71.00").send();
  * }</pre>
  *
- * <p>Each venue gets a {@linkplain Trader#quote mass quote} for every 25 of its instruments, and their sides are dialogs. A trader has
- * one batch, so send it before you poll or begin the next.
+ * <p>Each venue gets one {@linkplain Trader#quote mass quote} for every 25 instruments, and each bid or ask has a
+ * {@link Dialog}. A trader reuses one batch, so call {@link #send} before you poll or begin the next batch.
  */
 public final class QuoteBatch {
     private static final int BID = 0;
@@ -36,10 +36,11 @@ public final class QuoteBatch {
     private boolean isKeptOnDisconnect;
 
     /**
-     * An entry or a side that the client did not send.
+     * An entry of a {@link QuoteBatch}, or one side of an entry, that the client did not send.
      *
-     * @param symbol as it was given
-     * @param cause  why. If its venue took no request, <b>the old quote may still stand</b>
+     * @param symbol the symbol as passed to {@link QuoteBatch#on}
+     * @param cause  why the client did not send. If the venue is unavailable, or too many requests are held, <b>the old
+     *               quote may still stand</b>
      */
     public record Rejected(String symbol, TradingException cause) {}
 
@@ -68,7 +69,10 @@ public final class QuoteBatch {
         return this;
     }
 
-    /** Begins the quote of an instrument. A side that is left out is withdrawn. Entries with the same symbol are all rejected. */
+    /**
+     * Begins the quote of an instrument; call this before {@code bid} and {@code ask}. A side that is left out is
+     * withdrawn. If a symbol occurs twice in the batch, all entries for that symbol are rejected.
+     */
     public QuoteBatch on(String symbol) {
         current = bySymbol.get(symbol);
         if (current != null) {
@@ -110,22 +114,28 @@ public final class QuoteBatch {
         return found;
     }
 
-    /** Buys this quantity at this price, both in the instrument's smallest unit. A quantity of 0 is no bid. */
+    /** Sets the bid of the current instrument, in smallest units of quantity and price. Quantity 0 means no bid. */
     public QuoteBatch bid(long quantity, long price) {
         return side(BID, quantity, price);
     }
 
-    /** The same in decimal text, such as "10.05". Too many decimals reject this side. */
+    /**
+     * Sets the bid of the current instrument from decimal text, such as "10.05". If a text is not a number or has too
+     * many decimals, {@link #send} lists the bid as rejected.
+     */
     public QuoteBatch bid(CharSequence quantity, CharSequence price) {
         return side(BID, quantity, price);
     }
 
-    /** Sells this quantity at this price, both in the instrument's smallest unit. A quantity of 0 is no ask. */
+    /** Sets the ask of the current instrument, in smallest units of quantity and price. Quantity 0 means no ask. */
     public QuoteBatch ask(long quantity, long price) {
         return side(ASK, quantity, price);
     }
 
-    /** The same in decimal text, such as "10.05". Too many decimals reject this side. */
+    /**
+     * Sets the ask of the current instrument from decimal text, such as "10.05". If a text is not a number or has too
+     * many decimals, {@link #send} lists the ask as rejected.
+     */
     public QuoteBatch ask(CharSequence quantity, CharSequence price) {
         return side(ASK, quantity, price);
     }
@@ -154,7 +164,11 @@ public final class QuoteBatch {
         return this;
     }
 
-    /** The account of all quotes, in place of the default; see {@link Trader#accountId}. */
+    /**
+     * Sets the account of all quotes in the batch, in place of the default; see {@link Trader#accountId}.
+     *
+     * @throws IllegalArgumentException if the id is below 1
+     */
     public QuoteBatch account(int id) {
         if (id < 1) {
             throw new IllegalArgumentException("no account has the id " + id);
@@ -163,7 +177,7 @@ public final class QuoteBatch {
         return this;
     }
 
-    /** Each side is rejected if it would trade on arrival. */
+    /** Makes all sides of the batch post-only: the exchange rejects a side that would trade on arrival. */
     public QuoteBatch postOnly() {
         isPostOnly = true;
         return this;
@@ -175,13 +189,16 @@ public final class QuoteBatch {
         return this;
     }
 
-    /** Cancel-on-disconnect leaves all sides in place. It needs version 5 of the rules. */
+    /** Exempts all sides of the batch from cancel-on-disconnect. Needs version 5 of the exchange's rules. */
     public QuoteBatch keepOnDisconnect() {
         isKeptOnDisconnect = true;
         return this;
     }
 
-    /** Sends and empties the batch, and returns what was not sent. A side that the exchange rejects ends its dialog instead. */
+    /**
+     * Sends and empties the batch, without blocking. Returns the entries and sides that were not sent. A side that the
+     * exchange rejects is not in that list: the side's {@link Dialog} ends as {@link Ending#REJECTED}.
+     */
     public List<Rejected> send() {
         if (count > MessageLimits.MAX_QUOTES) {
             trader.together(sender);
