@@ -7,16 +7,16 @@ import org.tallystick.codecs.types.OrderIdKind;
 import org.tallystick.codecs.types.Side;
 
 /**
- * Cancels the live orders that meet all stated conditions; without any, all orders of the sender's participant. It
- * needs version 3 of the rules. The response is a {@code MassCancelReport} after the reports of the orders, or a
- * {@code BusinessMessageReject}.
+ * Builds a mass cancel of the live orders that meet all stated conditions. Without a condition, all orders of the
+ * sender's participant are cancelled. Needs version 3 of the exchange's rules. The response is a
+ * {@code MassCancelReport} after the orders' execution reports, or a {@code BusinessMessageReject}.
  *
  * <pre>{@code
  * session.cancelWhere().instrument(ABC).side(Side.SELL).send();
  * session.cancelWhere().orderIds(17, 18, 23).send();
  * }</pre>
  *
- * <p>A session has one builder, which allocates nothing.
+ * <p>A session reuses one builder, which allocates nothing. Send one request before you begin the next.
  */
 public final class MassCancelBuilder {
     private static final long ABSENT = Long.MIN_VALUE;
@@ -38,12 +38,12 @@ public final class MassCancelBuilder {
     private OrderIdKind idKind;
     private int idCount;
 
-    /** For the library; a program takes the builder of its session. */
+    /** Creates a builder, for the library. Programs call {@code cancelWhere()} on a session or a trader. */
     public MassCancelBuilder(MessageSender sender) {
         this.sender = sender;
     }
 
-    /** Forgets all conditions. The default account is only that of {@link #clOrdIds}. */
+    /** Clears all conditions. The default account applies only to {@link #clOrdIds}. */
     public MassCancelBuilder begin(int defaultAccountId) {
         this.defaultAccountId = defaultAccountId;
         massCancelId = ABSENT;
@@ -58,54 +58,66 @@ public final class MassCancelBuilder {
         return this;
     }
 
-    /** What the report repeats, from 1. Without it, and always with a {@code Trader}, the library gives a unique id. */
+    /**
+     * Sets the id, 1 or more, that the {@code MassCancelReport} echoes. By default, and always with a {@code Trader},
+     * the library assigns a unique id.
+     */
     public MassCancelBuilder id(long massCancelId) {
         this.massCancelId = massCancelId;
         return this;
     }
 
-    /** The orders of this participant. Only an operator may name another than its own. */
+    /** Selects only the orders of this participant. Only an operator may name another participant. */
     public MassCancelBuilder participant(int participantId) {
         this.participantId = participantId;
         return this;
     }
 
-    /** For an operator that names no participant, account or session: the orders of everybody. */
+    /** Selects the orders of all participants, unless a participant, account or session is set. For operators. */
     public MassCancelBuilder allParticipants() {
         isForAll = true;
         return this;
     }
 
-    /** Only the orders of this account. */
+    /** Selects only the orders of this account. */
     public MassCancelBuilder account(int accountId) {
         this.accountId = accountId;
         return this;
     }
 
-    /** Only the orders that this session entered. */
+    /** Selects only the orders that this session entered. */
     public MassCancelBuilder session(int sessionId) {
         this.sessionId = sessionId;
         return this;
     }
 
-    /** Only the orders in this instrument. */
+    /** Selects only the orders in this instrument. */
     public MassCancelBuilder instrument(int instrumentId) {
         this.instrumentId = instrumentId;
         return this;
     }
 
-    /** Only the orders of this side; null for both. */
+    /** Selects only the orders of this side; null selects both sides. */
     public MassCancelBuilder side(Side side) {
         this.side = side == null ? Side.NULL_VAL : side;
         return this;
     }
 
-    /** Only the orders with these ids of the exchange. More than 100 are an {@link IllegalArgumentException}. */
+    /**
+     * Selects only the orders with these exchange-assigned order ids. Replaces any earlier list of ids.
+     *
+     * @throws IllegalArgumentException for more than 100 ids
+     */
     public MassCancelBuilder orderIds(long... orderIds) {
         return list(OrderIdKind.ORDER_ID, orderIds);
     }
 
-    /** As {@link #orderIds}, for client order ids of the stated account, or else of the session's default account. */
+    /**
+     * Selects only the orders with these client order ids, in the {@link #account} or else the default account.
+     * Replaces any earlier list of ids.
+     *
+     * @throws IllegalArgumentException for more than 100 ids
+     */
     public MassCancelBuilder clOrdIds(long... clOrdIds) {
         return list(OrderIdKind.CL_ORD_ID, clOrdIds);
     }
@@ -122,9 +134,10 @@ public final class MassCancelBuilder {
     }
 
     /**
-     * Sends the request. After a negative result nothing was sent, and the call can be repeated.
+     * Sends the mass cancel, without blocking.
      *
-     * @return clientSeq, with a {@code Trader} an id of the request; or a negative result
+     * @return the message's sequence number, or with a {@code Trader} an id of the request. After a negative result of
+     *     {@link org.tallystick.client.ExchangeSession}, nothing was sent, and the call can be repeated
      */
     public long send() {
         long result = sender.begin(message);

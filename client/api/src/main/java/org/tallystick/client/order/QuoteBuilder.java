@@ -5,16 +5,16 @@ import org.tallystick.codecs.entry.CommandHeaderDecoder;
 import org.tallystick.codecs.entry.MassQuoteEncoder;
 
 /**
- * A mass quote: the bid and the ask of one account in up to 25 instruments. Each takes the place of the account's
- * earlier quote in its instrument, and a side that is left out is cancelled. It needs version 3 of the rules. The
- * response is one {@code MassQuoteReport}, or a {@code BusinessMessageReject}.
+ * Builds a mass quote: the bid and the ask of one account in up to 25 instruments. Each quote replaces the account's
+ * earlier quote in that instrument, and a side that is left out is cancelled. Needs version 3 of the exchange's rules.
+ * The response is one {@code MassQuoteReport}, or a {@code BusinessMessageReject}.
  *
  * <pre>{@code
  * session.quote(ABC).bid(100, 9_98).ask(100, 10_02).and(XYZ).bid(5, 71_00).send();
  * session.quote(ABC).send();    // takes the quote back
  * }</pre>
  *
- * <p>A session has one builder and allocates nothing for a quote.
+ * <p>A session reuses one builder, which allocates nothing. Send one mass quote before you begin the next.
  */
 public final class QuoteBuilder {
     private static final long ABSENT = Long.MIN_VALUE;
@@ -43,12 +43,12 @@ public final class QuoteBuilder {
     private boolean isMmp;
     private boolean isKeptOnDisconnect;
 
-    /** For the library; a program takes the builder of its session. */
+    /** Creates a builder, for the library. Programs call {@code quote} on a session or a trader. */
     public QuoteBuilder(MessageSender sender) {
         this.sender = sender;
     }
 
-    /** Forgets everything, and begins the quote of the first instrument. */
+    /** Clears the builder, and begins the quote of the first instrument. */
     public QuoteBuilder begin(int accountId, int instrumentId) {
         count = 0;
         statedId = ABSENT;
@@ -59,22 +59,22 @@ public final class QuoteBuilder {
         return account(accountId).and(instrumentId);
     }
 
-    /** The account of all quotes of the message, in place of the session's default. */
+    /** Sets the account of all quotes of the message, in place of the session's default. */
     public QuoteBuilder account(int accountId) {
         this.accountId = accountId;
         return this;
     }
 
     /**
-     * The client order id of the first bid. Its ask has the next, the second bid the one after that, and so on, also where a
-     * side is left out. Without one, the builder gives ids that no other session gives.
+     * Sets the client order id of the first bid. The first ask has the next id, the second bid the one after that, and
+     * so on, even if a side is left out. By default the builder assigns ids that are unique across sessions.
      */
     public QuoteBuilder id(long quoteId) {
         statedId = quoteId;
         return this;
     }
 
-    /** Begins the quote of a further instrument. The 26th is an {@link IllegalStateException}. */
+    /** Begins the quote of another instrument; throws an {@link IllegalStateException} for the 26th instrument. */
     public QuoteBuilder and(int instrumentId) {
         if (count == instrumentIds.length) {
             throw new IllegalStateException("a mass quote has " + count + " instruments at most");
@@ -83,12 +83,12 @@ public final class QuoteBuilder {
         return bid(ABSENT, ABSENT).ask(ABSENT, ABSENT);
     }
 
-    /** Buys this quantity at this price. A quantity of 0 is no bid. */
+    /** Sets the bid of the current instrument, in smallest units of quantity and price. Quantity 0 means no bid. */
     public QuoteBuilder bid(long quantity, long price) {
         return side(2 * count - 2, quantity, price);
     }
 
-    /** Sells this quantity at this price. A quantity of 0 is no ask. */
+    /** Sets the ask of the current instrument, in smallest units of quantity and price. Quantity 0 means no ask. */
     public QuoteBuilder ask(long quantity, long price) {
         return side(2 * count - 1, quantity, price);
     }
@@ -99,7 +99,7 @@ public final class QuoteBuilder {
         return this;
     }
 
-    /** Each side of the message is rejected if it would trade on arrival. */
+    /** Makes all sides of the message post-only: the exchange rejects a side that would trade on arrival. */
     public QuoteBuilder postOnly() {
         isPostOnly = true;
         return this;
@@ -111,22 +111,27 @@ public final class QuoteBuilder {
         return this;
     }
 
-    /** Sets the flag {@code mmp}, which needs version 5 of the rules. Market maker protection covers quotes without it too. */
+    /**
+     * Sets the market maker protection flag on all sides, which needs version 5 of the exchange's rules. Protections
+     * also cover quotes without the flag.
+     */
     public QuoteBuilder mmp() {
         isMmp = true;
         return this;
     }
 
-    /** Cancel-on-disconnect leaves all sides of the message in place. It needs version 5 of the rules. */
+    /** Exempts all sides of the message from cancel-on-disconnect. Needs version 5 of the exchange's rules. */
     public QuoteBuilder keepOnDisconnect() {
         isKeptOnDisconnect = true;
         return this;
     }
 
     /**
-     * Sends the quotes. After a negative result nothing was sent, and the call can be repeated.
+     * Sends the mass quote, without blocking.
      *
-     * @return clientSeq, with a {@code Trader} the id of the first side's {@code OrderDialog}; or a negative result
+     * @return the message's sequence number, or with a {@code Trader} the id of the first side's {@code Dialog} (a
+     *     request id if there is no side). After a negative result of {@link org.tallystick.client.ExchangeSession},
+     *     nothing was sent, and the call can be repeated
      */
     public long send() {
         long result = sender.begin(message);
@@ -155,17 +160,17 @@ public final class QuoteBuilder {
         return sender.send(message);
     }
 
-    /** {@return the id of the message that was sent last: the client order id of its first bid} */
+    /** {@return the quote id of the message that was sent last, which is the client order id of the first bid} */
     public long quoteId() {
         return sentId;
     }
 
-    /** {@return the client order id that a builder gives the first bid of this message} */
+    /** {@return the client order id that a builder assigns by default to the first bid of a session's message} */
     public static long givenId(int sessionId, long clientSeq) {
         return OrderBuilder.givenId(sessionId, 0) | QUOTE_BIT | clientSeq << SIDE_BITS & QUOTE_BIT - 1;
     }
 
-    /** {@return whether a side with this quantity is there, and so gets an entry in the report} */
+    /** {@return whether a bid or ask with this quantity is present, and so has an entry in the mass quote's report} */
     public static boolean isSide(long quantity) {
         return quantity != ABSENT && quantity != 0;
     }
