@@ -3,8 +3,8 @@ package org.tallystick.client.access;
 import io.aeron.exceptions.TimeoutException;
 
 /**
- * The leader has rejected a connection because it does not fit, or because its participant has used up its quota. As after
- * any other {@link TimeoutException}, a later attempt may succeed.
+ * Signals that the exchange has rejected a connection for lack of capacity, or because the participant has used up a
+ * quota. As after any other {@link TimeoutException}, a later attempt may succeed.
  */
 public final class ExchangeFullException extends TimeoutException {
     private static final long serialVersionUID = 1;
@@ -13,9 +13,9 @@ public final class ExchangeFullException extends TimeoutException {
     private final String reason;
 
     /**
-     * A rejection.
+     * Creates the exception for a rejected connection.
      *
-     * @param reason in the leader's words
+     * @param reason the exchange's explanation, which becomes the message
      */
     public ExchangeFullException(String reason) {
         super(reason);

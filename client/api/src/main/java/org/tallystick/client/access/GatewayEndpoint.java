@@ -12,14 +12,15 @@ import org.tallystick.client.transport.SocketIdle;
 import org.tallystick.client.transport.TlsClient;
 
 /**
- * An exchange behind binary gateways, reached over TLS. It needs no media driver, and holds nothing that has to be closed.
- * Connections and feeds try the gateways in the given order, and move to the next when one fails. Its settings are immutable.
+ * The endpoint of an exchange behind binary gateways, reached over TLS. The endpoint needs no Aeron media driver, and
+ * holds nothing that has to be closed. Connections and market data feeds try the gateways in the given order, and move
+ * to the next when one fails. The settings are immutable: each method that changes one returns a copy.
  *
  * <pre>{@code
  * ExchangeEndpoint exchange = GatewayEndpoint.at("tls://a:9880,b:9880").trust(caFile).withKey(ClientKey.read(keyFile));
  * }</pre>
  *
- * <p>Gateways serve orders, the public feed and a participant's view. They do not serve the event stream.
+ * <p>Gateways serve order entry, the public feed and a participant's private view, but not the event stream.
  */
 public final class GatewayEndpoint implements ExchangeEndpoint {
     private final GatewayAddress address;
@@ -38,10 +39,11 @@ public final class GatewayEndpoint implements ExchangeEndpoint {
     }
 
     /**
-     * {@return the exchange behind some gateways; nothing is connected yet}
+     * {@return an endpoint for the given gateways} Does not connect yet.
      *
-     * @param gateways such as {@code tls://a:9880,b,[::1]:9881}, where the default port is 9880; {@code tcp://} for no encryption
-     * @throws IllegalArgumentException for any other text
+     * @param gateways the addresses in order of preference, such as {@code tls://a:9880,b,[::1]:9881}. The default port
+     *                 is 9880, and {@code tcp://} means no encryption
+     * @throws IllegalArgumentException if the text is not such a list
      */
     public static GatewayEndpoint at(String gateways) {
         return new GatewayEndpoint(
@@ -49,10 +51,11 @@ public final class GatewayEndpoint implements ExchangeEndpoint {
     }
 
     /**
-     * {@return the same, trusting only these certificates in place of the system's}
+     * {@return a copy that trusts only the certificates in a file, in place of Java's trust store}
      *
-     * @param pemFile of the gateways' issuers, or of the gateways themselves; each new connection or feed reads it
-     * @throws IllegalArgumentException where it has no certificate, or the address is {@code tcp://}
+     * @param pemFile the PEM certificates of the gateways or of the issuers; read again for each new connection or feed
+     * @throws IllegalArgumentException if the file is unreadable or has no certificate, or the address is
+     *     {@code tcp://}
      */
     public GatewayEndpoint trust(Path pemFile) {
         if (!address.isTls()) {
@@ -64,18 +67,18 @@ public final class GatewayEndpoint implements ExchangeEndpoint {
     }
 
     /**
-     * {@return the same, refusing a gateway that leads to another cluster}
+     * {@return a copy that refuses a gateway of any other cluster}
      *
-     * @param id in the cluster's genesis; 0 for any
+     * @param id the cluster id in the genesis; 0, the default, accepts any cluster
      */
     public GatewayEndpoint clusterId(long id) {
         return with(address.trust(), id, address.shard());
     }
 
     /**
-     * {@return one shard behind the same gateways}
+     * {@return a copy that connects to one shard behind the gateways}
      *
-     * @param number of the shard, or {@link #ANY_SHARD} for gateways of one cluster
+     * @param number the shard number, or {@link #ANY_SHARD} for gateways that serve a single cluster
      */
     public GatewayEndpoint shard(int number) {
         return with(address.trust(), address.clusterId(), number);
@@ -86,7 +89,7 @@ public final class GatewayEndpoint implements ExchangeEndpoint {
     }
 
     /**
-     * {@return the same, with another limit for connecting and for attaching a session}
+     * {@return a copy with another time limit for connecting and for attaching a session}
      *
      * @param limit 10 s by default
      */
@@ -95,9 +98,9 @@ public final class GatewayEndpoint implements ExchangeEndpoint {
     }
 
     /**
-     * {@return the same, with another way to wait}
+     * {@return a copy with another idle strategy for threads that wait}
      *
-     * @param strategies gives one for each thread; the default sleeps until a socket has bytes, for 4 ms at most
+     * @param strategies creates one for each thread; the default sleeps until a socket is readable, for 4 ms at most
      */
     public GatewayEndpoint idle(Supplier<IdleStrategy> strategies) {
         return new GatewayEndpoint(address, key, timeout, strategies, takeovers);

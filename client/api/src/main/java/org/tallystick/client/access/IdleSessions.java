@@ -13,8 +13,8 @@ import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * Removes the sessions that earlier runs of a program have left. A {@link SessionLease} finds its name in the temporary folder,
- * which a new container lacks.
+ * Removes the unused sessions that earlier runs of a program have left at the exchange. A {@link SessionLease} reuses a
+ * session name through a file in the temporary directory, so each new container leaves another session behind.
  */
 @InternalApi
 public final class IdleSessions {
@@ -25,13 +25,13 @@ public final class IdleSessions {
     }
 
     /**
-     * Begins the removal, which continues while the client works. It takes only sessions of the client's own
-     * participant that are not in use. A missing role or response ends it quietly, since the program's next run tries
+     * Begins to remove the unused sessions of the client's own participant, and returns at once. The removal continues
+     * as the client is polled. A missing role or response ends the removal silently, since the program's next run tries
      * again.
      *
-     * @param client of a session under version 3 of the rules. Its key has the role admin or risk, or is a gateway's
-     *               with trade
-     * @param prefix that of the leases
+     * @param client sends the requests, under version 3 of the rules or newer. The key needs the role admin or risk, or
+     *               must be a gateway's key with the role trade
+     * @param prefix the prefix of the leases; only sessions whose names begin with the prefix and a dash are removed
      */
     public static void remove(RequestClient client, String prefix) {
         IdleSessions idle = new IdleSessions(client);

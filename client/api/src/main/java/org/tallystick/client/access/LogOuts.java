@@ -16,8 +16,8 @@ import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.ParticipantClosedDecoder;
 
 /**
- * The log-ins at gateways that have ended early, from an exchange's events. It keeps the last 1,024 of each participant, and
- * drops those that have expired. One thread feeds it, any may read it.
+ * The gateway log-ins that have ended before expiry, as read from an exchange's events. The table keeps the last 1,024
+ * of each participant, and drops expired ones. One thread delivers the events; any thread may call {@link #has}.
  */
 @InternalApi
 public final class LogOuts implements EventHandler {
@@ -36,9 +36,9 @@ public final class LogOuts implements EventHandler {
     private long logTimeNs;
 
     /**
-     * Makes an empty table.
+     * Creates an empty table.
      *
-     * @param onDropped receives the number of each event that no longer counts
+     * @param onDropped receives the event sequence number of each log-out that the table drops
      */
     public LogOuts(LongConsumer onDropped) {
         this.onDropped = onDropped;
@@ -80,10 +80,10 @@ public final class LogOuts implements EventHandler {
     }
 
     /**
-     * {@return whether a log-in has ended}
+     * {@return whether the table has a log-out for a log-in}
      *
-     * @param participantId whose it is
-     * @param logInId       the number in its cookie
+     * @param participantId the participant that logged in
+     * @param logInId       the number in the log-in's cookie
      */
     public boolean has(int participantId, long logInId) {
         return ended.containsKey(new LogIn(participantId, logInId));

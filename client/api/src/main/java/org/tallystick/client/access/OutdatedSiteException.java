@@ -1,6 +1,9 @@
 package org.tallystick.client.access;
 
-/** A site lacks a takeover that this client has seen, so another site has replaced it. The client sends it no command. */
+/**
+ * Signals that the client has reached an old site of the exchange, which another site has replaced in a takeover (site
+ * failover) that this client has seen. The client sends no command to the old site.
+ */
 public final class OutdatedSiteException extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
@@ -22,7 +25,7 @@ public final class OutdatedSiteException extends IllegalStateException {
         return seenId;
     }
 
-    /** {@return the id that the site states, 0 for none} */
+    /** {@return the id of the latest takeover that the old site knows; 0 for none} */
     public long statedId() {
         return statedId;
     }

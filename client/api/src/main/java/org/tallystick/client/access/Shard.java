@@ -7,18 +7,19 @@ import org.tallystick.client.market.PublicFeedConfig;
 import org.tallystick.client.transport.GatewayAddress;
 
 /**
- * One of the independent clusters of an exchange.
+ * One of the independent clusters of a sharded exchange.
  *
- * @param number   that its genesis has, 0 to 4,095
- * @param exchange its connections reject a cluster with another number, and give this number to a genesis
+ * @param number   the shard number in the cluster's genesis, 0 to 4,095
+ * @param exchange the shard's endpoint, whose connections reject a cluster with another number, and put this number
+ *                 into any genesis sent
  */
 @SuppressWarnings("PMD.DanglingJavadoc") // PMD does not see that a compact constructor has Javadoc.
 public record Shard(int number, ExchangeEndpoint exchange) {
     /**
-     * Makes the connections of any endpoint insist on the number.
+     * Creates a shard, and binds the endpoint to the shard number.
      *
-     * @param number   as above
-     * @param exchange with or without a number
+     * @param number   the shard number in the cluster's genesis, 0 to 4,095
+     * @param exchange any endpoint of the cluster, with or without a shard number
      */
     public Shard {
         exchange = exchange.shard() == number ? exchange : new Numbered(exchange, number);

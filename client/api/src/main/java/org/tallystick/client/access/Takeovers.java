@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.tallystick.codecs.InternalApi;
 
 /**
- * The latest takeover that a client has seen of each cluster. Connections and readers that share it refuse a site without that
- * takeover. Any thread may use it.
+ * The latest takeover (failover to another site) that a client has seen of each cluster. Connections and readers that
+ * share this object refuse an old site, which lacks that takeover. Thread-safe.
  *
  * <pre>{@code
  * exchange.takeovers().keepIn(Path.of("state"), System.err::println);
@@ -38,31 +38,31 @@ public final class Takeovers {
     private volatile Path folder;
     private Consumer<String> warnings;
 
-    /** Has seen none. */
+    /** Creates an instance that has seen no takeover. */
     @SuppressWarnings("PMD.UnnecessaryConstructor") // Javadoc needs one to document.
     public Takeovers() {
         // Its clients fill it.
     }
 
     /**
-     * {@return the id of the latest takeover, 0 for none}
+     * {@return the id of the latest takeover seen of a cluster; 0 for none}
      *
-     * @param clusterId in the cluster's genesis; 0 for any
+     * @param clusterId the cluster id in the genesis; 0 asks for the highest takeover id of any cluster
      */
     public long id(long clusterId) {
         return clusterId == 0 ? ids.values().stream().reduce(0L, Math::max) : ids.getOrDefault(clusterId, 0L);
     }
 
-    /** {@return the takeover ids by cluster id, for a program that stores them itself} */
+    /** {@return a copy of the latest takeover ids by cluster id, to store and to {@link #add} at the next start} */
     public Map<Long, Long> all() {
         return Map.copyOf(ids);
     }
 
     /**
-     * Adds a takeover, unless a later one is known.
+     * Records a takeover of a cluster, unless a later one is known. After {@link #keepIn}, also saves the takeover.
      *
-     * @param clusterId  in the cluster's genesis; with 0, nothing is added
-     * @param takeoverId as from {@link #id}
+     * @param clusterId  the cluster id in the genesis; with 0, nothing is recorded
+     * @param takeoverId the takeover's id, as from {@link #id} or {@link #all}
      */
     public synchronized void add(long clusterId, long takeoverId) {
         if (clusterId != 0 && takeoverId > id(clusterId)) {
@@ -73,11 +73,12 @@ public final class Takeovers {
     }
 
     /**
-     * Loads the takeovers of earlier runs, and saves each new one. They are empty files under {@code seen-takeovers}, so several
-     * processes can share the directory.
+     * Loads the takeovers that earlier runs of the program have saved, and saves each new one from now on. Each
+     * takeover is an empty file in the subdirectory {@code seen-takeovers}, so several processes can share the
+     * directory.
      *
-     * @param directory need not exist
-     * @param log       is told if a takeover cannot be saved
+     * @param directory the parent of {@code seen-takeovers}; created when needed
+     * @param log       receives a warning if a takeover cannot be saved
      * @throws UncheckedIOException if the files cannot be listed
      */
     public synchronized void keepIn(Path directory, Consumer<String> log) {
@@ -115,10 +116,10 @@ public final class Takeovers {
     }
 
     /**
-     * {@return why a site is refused, or null}
+     * {@return the exception with which to refuse an outdated site; null if the site is up to date}
      *
-     * @param clusterId that it states; without one, it may be an old site of any cluster
-     * @param statedId  of its takeover
+     * @param clusterId the cluster id that the site states; with 0, the takeovers of all clusters count
+     * @param statedId  the takeover id that the site states; 0 for none
      */
     @InternalApi
     public OutdatedSiteException refusalOf(long clusterId, long statedId) {

@@ -31,41 +31,42 @@ import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * The API tokens of an exchange, from its events of topic {@code ACCOUNTS} or from the responses to {@code listTokens}.
- * One thread feeds it, any may read it.
+ * The API tokens of an exchange, from the events of topic {@code ACCOUNTS} or from the responses to {@code listTokens}.
+ * One thread updates the table; any thread may read.
  *
- * <p>The exchange forgets tokens, above all those of a closed participant. From then on, an older token that the table
- * lacks is <em>in doubt</em> until the exchange has been asked about it.
+ * <p>The exchange forgets some tokens, above all the tokens of a closed participant. From then on, an older token that
+ * the table lacks is <em>in doubt</em> (possibly revoked) until {@link #submit} has asked the exchange.
  */
 @InternalApi
 public final class TokenTable implements EventHandler {
     /**
-     * A token that the exchange knows.
+     * An API token that the exchange knows.
      *
-     * @param sha256      of the token, in hexadecimal
-     * @param participant for whom its bearer acts
-     * @param roles       what it may do while it is live; none if it was revoked without being registered
+     * @param sha256      the token's SHA-256 hash, in hexadecimal
+     * @param participant the name of the participant for which the bearer acts
+     * @param roles       what the bearer may do until revocation; empty if the token was revoked without being
+     *                    registered
      * @param label       a note
-     * @param createdNs   when it was made
-     * @param isRevoked   whether it has been revoked, which is permanent
+     * @param createdNs   when the token was created, in nanoseconds since the epoch
+     * @param isRevoked   whether the token has been revoked, which is permanent
      */
     public record Entry(
             String sha256, String participant, Set<KeyRole> roles, String label, long createdNs, boolean isRevoked) {
-        /** {@return the name under which it is listed and revoked} */
+        /** {@return the id under which the token is listed and revoked: the first twelve digits of the hash} */
         public String id() {
             return idOf(sha256);
         }
 
-        /** {@return the same token after its revocation} */
+        /** {@return a copy of this entry that is marked as revoked} */
         public Entry revoked() {
             return new Entry(sha256, participant, roles, label, createdNs, true);
         }
 
         /**
-         * Registers or revokes it, so that the exchange has it like this.
+         * Sends the token's revocation if this entry is revoked, and otherwise the registration.
          *
-         * @param session of a key that may do so
-         * @return clientSeq or a negative result
+         * @param session a session whose key may register and revoke the token
+         * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
          */
         public long send(ExchangeSession session) {
             return isRevoked
@@ -73,7 +74,10 @@ public final class TokenTable implements EventHandler {
                     : session.registerToken(sha256, participant, roles, label, createdNs);
         }
 
-        /** {@return a registration that always fails: with {@code TOKEN_REVOKED} if the real one would} */
+        /**
+         * {@return a copy without roles, whose registration always fails} The reason is {@code TOKEN_REVOKED} if the
+         * real registration would fail for that reason.
+         */
         public Entry probe() {
             return new Entry(sha256, participant, Set.of(), label, createdNs, false);
         }
@@ -102,7 +106,7 @@ public final class TokenTable implements EventHandler {
     /**
      * {@return the SHA-256 of a token, in hexadecimal}
      *
-     * @param token as its bearer sends it
+     * @param token the token as the bearer sends it
      */
     public static String hashOf(String token) {
         try {
@@ -114,20 +118,21 @@ public final class TokenTable implements EventHandler {
     }
 
     /**
-     * {@return the id of a token}
+     * {@return the id of a token: the first twelve digits of the hash}
      *
-     * @param sha256 its hash
+     * @param sha256 the token's hash, in hexadecimal
      */
     public static String idOf(String sha256) {
         return sha256.substring(0, MessageLimits.TOKEN_ID_LENGTH);
     }
 
     /**
-     * {@return the tokens that a session may see; null under rules that have none}
+     * Reads the tokens that a session may see, and blocks until the last page has arrived.
      *
-     * @param client with that session
-     * @param <E>    what a wait throws
-     * @throws E where a page does not come in time
+     * @param client the client whose current session asks
+     * @param <E>    the exception that a failed wait throws
+     * @return a new table; null if the exchange rejects the request, as under rules without API tokens
+     * @throws E if a page times out
      */
     public static <E extends Exception> TokenTable read(BlockingClient<E> client) throws E {
         TokenTable table = new TokenTable();
@@ -142,19 +147,19 @@ public final class TokenTable implements EventHandler {
     }
 
     /**
-     * Asks for the changes that no page has brought yet.
+     * Requests the next page of registrations and revocations, for {@link #onPage}.
      *
-     * @param session any
-     * @return clientSeq or a negative result
+     * @param session the session that asks
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long requestPage(ExchangeSession session) {
         return session.listTokens(nextChange);
     }
 
     /**
-     * Takes the response to {@link #requestPage}.
+     * Adds the tokens in a response to {@link #requestPage}.
      *
-     * @param page one that is not whole is left out
+     * @param page the response; ignored if not applied, or if reports were lost
      * @return whether the table has all changes now
      */
     public boolean onPage(RequestOutcome page) {
@@ -176,7 +181,7 @@ public final class TokenTable implements EventHandler {
     }
 
     /**
-     * Takes a newer list, and drops the tokens that it lacks. The others can be found throughout.
+     * Replaces the contents with a newer list. Tokens that are in both tables stay visible to readers throughout.
      *
      * @param listed all tokens that the session may see
      */
@@ -189,12 +194,15 @@ public final class TokenTable implements EventHandler {
         changes.incrementAndGet();
     }
 
-    /** {@return whether it follows lists, which lack the participants that a gateway does not represent} */
+    /**
+     * {@return whether {@link #replaceWith} has filled the table from a list} A gateway's list lacks the participants
+     * that the gateway does not represent.
+     */
     public boolean isPartial() {
         return isPartial;
     }
 
-    /** Notes that the exchange may have forgotten tokens that were created until now. Any thread may call it. */
+    /** Notes that the exchange may have forgotten tokens that were created until now. Thread-safe. */
     public void doubtOlderTokens() {
         doubtedUntilNs.accumulateAndGet(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()), Math::max);
         changes.incrementAndGet();
@@ -203,7 +211,7 @@ public final class TokenTable implements EventHandler {
     /**
      * {@return whether the exchange may have revoked and forgotten a token}
      *
-     * @param token of a file
+     * @param token a token that is stored in a file
      */
     public boolean doubts(Entry token) {
         return token.createdNs() <= doubtedUntilNs.get()
@@ -212,10 +220,12 @@ public final class TokenTable implements EventHandler {
     }
 
     /**
-     * {@return the exchange's response to a token, which may end the doubt about it} Any thread may call it.
+     * Sends a token to the exchange, and ends the doubt if the response shows that the token was not forgotten.
+     * Thread-safe.
      *
-     * @param token  of a file
-     * @param sender returns the response to {@link Entry#send}
+     * @param token  a token that is stored in a file
+     * @param sender calls {@link Entry#send}, and returns the response
+     * @return the exchange's response
      */
     public CompletableFuture<RejectReason> submit(
             Entry token, Function<Entry, CompletableFuture<RejectReason>> sender) {
@@ -233,9 +243,9 @@ public final class TokenTable implements EventHandler {
     }
 
     /**
-     * Forgets the responses about all other tokens.
+     * Forgets the responses to {@link #submit}, except for the given tokens.
      *
-     * @param unlogged those that have a file, and are not in the log
+     * @param unlogged the tokens that are stored in a file, but are not in the exchange's log
      */
     public void retainAnswers(Set<Entry> unlogged) {
         cleared.keySet().retainAll(unlogged);
@@ -289,9 +299,9 @@ public final class TokenTable implements EventHandler {
     }
 
     /**
-     * Takes a token. A revoked one stays revoked, in whichever order they come.
+     * Adds or updates a token. A revoked token stays revoked, even if the registration arrives later.
      *
-     * @param token as the exchange, or another shard, has it
+     * @param token the token's state at the exchange, or at another shard
      */
     public void put(Entry token) {
         byId.merge(token.id(), token, (old, next) -> old.isRevoked() ? old : next);
@@ -299,18 +309,19 @@ public final class TokenTable implements EventHandler {
     }
 
     /**
-     * {@return a token, live or revoked; null where there is none} Compare its whole hash before you trust its bearer.
+     * {@return the token with an id, live or revoked; null if there is none} Compare the whole hash before you trust
+     * the bearer.
      *
-     * @param id the first twelve digits of its hash
+     * @param id the first twelve digits of the token's hash
      */
     public Entry find(String id) {
         return byId.get(id);
     }
 
     /**
-     * {@return whether the table has the token like this already, or has it revoked}
+     * {@return whether the table has the token's id as revoked, or as live while the given entry is live too}
      *
-     * @param token live or revoked
+     * @param token a live or revoked token
      */
     public boolean covers(Entry token) {
         Entry known = find(token.id());
@@ -329,7 +340,7 @@ public final class TokenTable implements EventHandler {
         return changes.get();
     }
 
-    /** Forgets all tokens. Readers find none until they are read again; {@link #replaceWith} has no such gap. */
+    /** Forgets all tokens. Lookups fail until the table is filled again; {@link #replaceWith} has no such gap. */
     public void clear() {
         replaceWith(new TokenTable());
     }
