@@ -33,7 +33,11 @@ import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.TradingPhase;
 
-/** Writes the commands that define and run a market: participants, accounts, assets, instruments, phases and keys. */
+/**
+ * Sends the commands that define and run a market: participants, accounts, assets, instruments, phases and keys.
+ * Programs call these methods on an {@link ExchangeSession}. No method waits for the response, which the session's
+ * listener receives; {@link BlockingClient#request} waits.
+ */
 public abstract class AdminRequests extends CommandWriter {
     private final ParticipantDefinitionEncoder participant = new ParticipantDefinitionEncoder();
     private final AccountDefinitionEncoder account = new AccountDefinitionEncoder();
@@ -49,12 +53,14 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Replaces the steps of a calendar from an instant on; role operator. The response is an {@code AdminReport}.
+     * Replaces the steps of a trading calendar from an instant on. Needs the role operator. The response is an
+     * {@code AdminReport}.
      *
-     * @param name       of the calendar, which its first message creates
-     * @param fromTimeNs steps at or after it are removed; {@link #ABSENT}: all
-     * @param steps      up to 64, in the order of their times
-     * @return clientSeq or a negative result
+     * @param name       the calendar's name; a new name creates a calendar
+     * @param fromTimeNs steps at or after this time, in nanoseconds since the epoch, are removed; {@link #ABSENT}
+     *                   removes all steps
+     * @param steps      up to 64 new steps, in chronological order
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long calendar(String name, long fromTimeNs, List<ScheduledStep> steps) {
         CalendarRequestEncoder message = new CalendarRequestEncoder();
@@ -63,11 +69,12 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Sets the self-trade prevention of a participant's orders that state none; role operator, or the participant itself.
+     * Sets the self-trade prevention mode for a participant's orders that state none. The sender must be that
+     * participant, or have the role operator.
      *
-     * @param participantId participant
-     * @param mode          from now on
-     * @return clientSeq or a negative result
+     * @param participantId the participant whose default changes
+     * @param mode          the new default
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long selfTradeDefault(int participantId, SelfTradePrevention mode) {
         return send(
@@ -76,13 +83,14 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Defines a participant; role operator.
+     * Defines a participant. Needs the role operator, or signup for a participant whose only role is trader.
      *
      * @param participantId chosen by the operator, from 1
-     * @param name          of the participant
-     * @param roles         bits of the roles, as in the schema's {@code Roles}
-     * @param represents    with role gateway, the participants whose sessions it may attach; at most 100
-     * @return clientSeq or a negative result
+     * @param name          the participant's name
+     * @param roles         the participant's roles, as bits of the schema's {@code Roles}
+     * @param represents    for the role gateway, the ids of up to 100 participants whose sessions the gateway may
+     *                      attach
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long defineParticipant(int participantId, String name, int roles, int... represents) {
         if (!begin(participant)) {
@@ -99,12 +107,12 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Defines an account; role operator.
+     * Defines an account. Needs the role operator, or signup if the owner's only role is trader.
      *
      * @param accountId     chosen by the operator, from 1
-     * @param participantId owner
+     * @param participantId the account's owner
      * @param name          unique among the participant's accounts; empty for the anonymous one
-     * @return clientSeq or a negative result
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long defineAccount(int accountId, int participantId, String name) {
         return send(
@@ -113,19 +121,19 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Defines an instrument, which begins CLOSED; role operator.
+     * Defines an instrument without clearing, which begins in the phase {@code CLOSED}. Needs the role operator.
      *
      * @param instrumentId  chosen by the operator, from 1
      * @param symbol        at most 24 characters
      * @param description   at most 40 characters, may be empty
-     * @param kind          of the instrument
+     * @param kind          the kind of instrument
      * @param priceDecimals 0 to 18
      * @param tickSize      in the smallest unit of the price
      * @param qtyDecimals   0 to 18
      * @param lotSize       in the smallest unit of the quantity
-     * @param minQty        least quantity of an order
-     * @param maxQty        greatest quantity of an order
-     * @return clientSeq or a negative result
+     * @param minQty        the minimum quantity of an order, in the smallest unit
+     * @param maxQty        the maximum quantity of an order, in the smallest unit
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long defineInstrument(
             int instrumentId,
@@ -154,20 +162,21 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Defines an instrument whose trades move money. It begins CLOSED; role operator. It needs version 3 of the rules.
+     * Defines an instrument whose trades move money, and which begins in the phase {@code CLOSED}. Needs the role
+     * operator, and version 3 of the exchange's rules.
      *
-     * @param instrumentId  chosen by the operator, from 1; no asset may have it
+     * @param instrumentId  chosen by the operator, from 1; must not be the id of an asset
      * @param symbol        at most 24 characters
      * @param description   at most 40 characters, may be empty
      * @param priceDecimals 0 to 18
      * @param tickSize      in the smallest unit of the price
      * @param qtyDecimals   0 to 18
      * @param lotSize       in the smallest unit of the quantity
-     * @param minQty        least quantity of an order
-     * @param maxQty        greatest quantity of an order
-     * @param terms         its assets, fees and margin
-     * @return clientSeq or a negative result
-     * @throws IllegalArgumentException where the message cannot hold the tiers or the multiplier; nothing was sent
+     * @param minQty        the minimum quantity of an order, in the smallest unit
+     * @param maxQty        the maximum quantity of an order, in the smallest unit
+     * @param terms         the instrument's assets, fees and margin parameters
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
+     * @throws IllegalArgumentException if the message cannot hold the tiers or the multiplier; nothing was sent
      */
     public long defineClearedInstrument(
             int instrumentId,
@@ -198,14 +207,14 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Replaces the margin tiers, liquidation range (house range) and price age of a derivative; role money. It
-     * needs version 4 of the rules. A settlement cycle follows, so higher margins can liquidate at once. The response
-     * is an {@code AdminReport}.
+     * Replaces the margin tiers, liquidation range (house range) and maximum price age of a derivative. Needs a key
+     * with the role money, and version 4 of the exchange's rules. A settlement cycle follows, so higher margins can
+     * cause liquidations at once. The response is an {@code AdminReport}.
      *
-     * @param instrumentId of the derivative
-     * @param terms        what they leave out takes its default, and does not stay as it was
-     * @return clientSeq or a negative result
-     * @throws IllegalArgumentException where the message cannot hold the tiers; nothing was sent
+     * @param instrumentId the derivative
+     * @param terms        the new parameters; an absent one is reset to the default, not left unchanged
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
+     * @throws IllegalArgumentException if the message cannot hold the tiers; nothing was sent
      */
     public long marginTerms(int instrumentId, MarginTerms terms) {
         requireEncodable(terms.tiers());
@@ -227,12 +236,13 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Defines an asset; role operator. It needs version 3 of the rules. The {@code AdminReport} has its id.
+     * Defines an asset, such as a currency. Needs the role operator, and version 3 of the exchange's rules. The
+     * response is an {@code AdminReport} with the asset's id.
      *
-     * @param assetId  that no instrument has, or {@link #NO_ID} for the highest free one
-     * @param symbol   that no instrument has
-     * @param decimals of its smallest unit, 0 to 18
-     * @return clientSeq or a negative result
+     * @param assetId  an id that no instrument or asset has, or {@link #NO_ID} for the highest free id
+     * @param symbol   a symbol that no instrument or asset has
+     * @param decimals the number of decimals of an amount, 0 to 18
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long defineAsset(int assetId, String symbol, int decimals) {
         AssetDefinitionEncoder message = new AssetDefinitionEncoder();
@@ -240,22 +250,23 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Sets the trading phase of an instrument; role operator.
+     * Sets the trading phase of an instrument. Needs the role operator.
      *
      * @param instrumentId instrument
-     * @param phase        from now on
-     * @return clientSeq or a negative result
+     * @param phase        the new phase
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long tradingPhase(int instrumentId, TradingPhase phase) {
         return send(phaseRequest, () -> phaseRequest.instrumentId(instrumentId).phase(phase));
     }
 
     /**
-     * Uncrosses an instrument's book; role operator.
+     * Uncrosses an instrument's book: executes the crossing orders at one auction price. Needs the role operator.
      *
      * @param instrumentId instrument
-     * @param price        auction price, {@link #ABSENT}: computed
-     * @return clientSeq or a negative result
+     * @param price        the auction price in the smallest unit, or {@link #ABSENT} to let the exchange compute the
+     *                     price
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long uncross(int instrumentId, long price) {
         return send(
@@ -263,32 +274,33 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Asks what an uncross would do now.
+     * Requests the indicative price and volume of an uncross now. The response is an {@code AuctionIndicative}.
      *
      * @param instrumentId instrument
-     * @return clientSeq or a negative result
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long indicative(int instrumentId) {
         return send(indicativeRequest, () -> indicativeRequest.instrumentId(instrumentId));
     }
 
     /**
-     * Asks for the market hash and the state hash; role operator or auditor.
+     * Requests the market hash and the state hash, in a {@code HashReport}. Needs the role operator or auditor.
      *
-     * @return clientSeq or a negative result
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long hash() {
         return send(hashRequest, () -> {});
     }
 
     /**
-     * Registers a public key; needs a key with role admin. The {@code AdminReport} has its number.
+     * Registers a public key. Needs a key with the role admin. The response is an {@code AdminReport} with the new
+     * key's id.
      *
-     * @param participant name of its participant
-     * @param client      which of the participant's clients has it; each may have two live keys
-     * @param key         the public half
-     * @param roles       one or more
-     * @return clientSeq or a negative result
+     * @param participant the name of the participant that owns the key
+     * @param client      the name of the participant's client that uses the key; each client may have two live keys
+     * @param key         the public key
+     * @param roles       the key's roles, one or more
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long registerKey(String participant, String client, VerifyingKey key, Set<KeyRole> roles) {
         KeyRegistrationEncoder message = new KeyRegistrationEncoder();
@@ -303,10 +315,10 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Revokes a key permanently, and closes its connections; needs a key with role admin.
+     * Revokes a key permanently, and closes the connections that use the key. Needs a key with the role admin.
      *
-     * @param key the public half
-     * @return clientSeq or a negative result
+     * @param key the public key to revoke
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long revokeKey(VerifyingKey key) {
         KeyRevocationEncoder message = new KeyRevocationEncoder();
@@ -314,11 +326,11 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Asks for up to 16 keys. An {@code AdminReport} follows them; its entity, if it has one, is the number to continue
-     * from.
+     * Requests a page of up to 16 keys. Each key is a {@code KeyReport}, and an {@code AdminReport} ends the page. That
+     * report's {@code entityId}, if present, is the {@code fromKeyId} of the next page.
      *
-     * @param fromKeyId 1 for the first
-     * @return clientSeq or a negative result
+     * @param fromKeyId the key id at which the page begins; 1 for the first page
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long listKeys(int fromKeyId) {
         KeyListRequestEncoder message = new KeyListRequestEncoder();
@@ -326,15 +338,16 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Registers an API token of the gateways; see "API tokens" in the page on keys for who may. The response is an
-     * {@code AdminReport}.
+     * Registers an API token for the HTTP and FIX gateways. An operator's admin key may register any API token. A
+     * firm's admin key may do so for that firm, and a gateway's key for the participants that the gateway represents,
+     * both with roles that the key has. The response is an {@code AdminReport}.
      *
-     * @param sha256      of the token, as 64 small hexadecimal digits
-     * @param participant for whom its bearer acts
-     * @param roles       one or more
+     * @param sha256      the API token's SHA-256 hash, as 64 lower-case hexadecimal digits
+     * @param participant the name of the participant for which the bearer acts
+     * @param roles       the API token's roles, one or more
      * @param label       a note of up to 40 printable ASCII characters
-     * @param createdNs   when it was made, ns since the epoch
-     * @return clientSeq or a negative result
+     * @param createdNs   when the API token was created, in nanoseconds since the epoch
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long registerToken(String sha256, String participant, Set<KeyRole> roles, String label, long createdNs) {
         TokenRegistrationEncoder message = new TokenRegistrationEncoder();
@@ -350,11 +363,11 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Revokes an API token permanently. The response is an {@code AdminReport}.
+     * Revokes an API token permanently, even one that was never registered. The response is an {@code AdminReport}.
      *
-     * @param sha256      of the token
-     * @param participant whose it is; it counts only if the token was never registered
-     * @return clientSeq or a negative result
+     * @param sha256      the API token's SHA-256 hash, as 64 lower-case hexadecimal digits
+     * @param participant the owner's name; used only if the API token was never registered
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long revokeToken(String sha256, String participant) {
         TokenRevocationEncoder message = new TokenRevocationEncoder();
@@ -362,11 +375,12 @@ public abstract class AdminRequests extends CommandWriter {
     }
 
     /**
-     * Asks for up to 16 API tokens. An {@code AdminReport} follows them; its entity is the number to continue from, now
-     * or later.
+     * Requests a page of up to 16 registered or revoked API tokens. Each is a {@code TokenReport}, and an
+     * {@code AdminReport} ends the page. That report's {@code entityId} is the {@code fromChange} for the next page, or
+     * for later changes.
      *
-     * @param fromChange 1 for all
-     * @return clientSeq or a negative result
+     * @param fromChange the number of the first registration or revocation to list; 1 for all
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long listTokens(int fromChange) {
         TokenListRequestEncoder message = new TokenListRequestEncoder();
@@ -377,9 +391,9 @@ public abstract class AdminRequests extends CommandWriter {
      * Notifies all gateways that a log-in of the session's participant has ended. The response is an
      * {@code AdminReport}.
      *
-     * @param logInId   the number in its cookie, 0 or more
-     * @param expiresNs when it would have ended by itself
-     * @return clientSeq or a negative result
+     * @param logInId   the number in the log-in's cookie, 0 or more
+     * @param expiresNs when the log-in would have expired, in nanoseconds since the epoch
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long logOut(long logInId, long expiresNs) {
         LogOutEncoder message = new LogOutEncoder();

@@ -15,11 +15,12 @@ import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * A connection for a caller that waits: for each {@linkplain #request request}, or only for buffer space to
- * {@linkplain #send send} the next message. A wait outlasts a failover. It fails when no report has come for the
- * timeout, or when the connection or the newest session has ended. One thread at a time.
+ * A blocking wrapper of an {@link ExchangeConnection}. The caller waits for the outcome of each {@linkplain #request
+ * request}, or only until the next message is {@linkplain #send sent}. A wait polls the connection, and continues
+ * across a failover. A wait fails if no report arrives within the timeout, or if the connection or the current
+ * {@link #session} has ended. Use from one thread at a time.
  *
- * @param <E> what a wait throws when it fails
+ * @param <E> the exception that a failed wait throws
  */
 public class BlockingClient<E extends Exception> implements AutoCloseable {
     private final ExchangeConnection connection;
@@ -30,12 +31,12 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
     private RequestClient requests;
 
     /**
-     * Takes over a connection, and closes it with itself.
+     * Creates a client that owns a connection: {@link #close} closes the connection.
      *
-     * @param connection whose clock it uses
-     * @param idle       called after each poll with the work that was done, like {@code IdleStrategy::idle}
-     * @param timeout    of a wait; each report restarts it
-     * @param failure    makes the exception from a text that says what was waited for, and what is in the way
+     * @param connection the connection to poll, whose clock measures the timeout
+     * @param idle       called after each poll with the work count, like {@code IdleStrategy::idle}
+     * @param timeout    the time limit of a wait; each report restarts the timer
+     * @param failure    creates the exception from a message that says what was awaited and what went wrong
      */
     public BlockingClient(
             ExchangeConnection connection, IntConsumer idle, Duration timeout, Function<String, E> failure) {
@@ -50,16 +51,20 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
         return connection;
     }
 
-    /** {@return the session that was attached last, or null} */
+    /**
+     * {@return the current session, which is the one attached last} Null before the first {@link #attach}, and after
+     * that session is {@linkplain #detach detached}.
+     */
     public ExchangeSession session() {
         return requests == null ? null : requests.session();
     }
 
     /**
-     * {@return the response to a genesis: {@code NONE} if it was taken}
+     * Sends the genesis, the first command of a new exchange, and blocks until the response arrives.
      *
-     * @param genesis see {@link ExchangeConnection#sendGenesis}
-     * @throws E if no response arrives
+     * @param genesis the exchange's permanent parameters; see {@link ExchangeConnection#sendGenesis}
+     * @return {@code NONE} if the genesis was accepted, otherwise the reason for the rejection
+     * @throws E if no response arrives in time
      */
     public RejectReason sendGenesis(GenesisParameters genesis) throws E {
         send(() -> connection.sendGenesis(genesis));
@@ -68,11 +73,12 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
     }
 
     /**
-     * {@return a session, once it is established}
+     * Opens a session, blocks until the session is established, and makes that session the current one.
      *
-     * @param config   which session, and how
+     * @param config   the session's participant, name and settings
      * @param listener receives the session's callbacks
-     * @throws E if it is rejected, or not established in time
+     * @return the established session
+     * @throws E if the session is rejected, or not established in time
      */
     public ExchangeSession attach(SessionConfig config, SessionListener listener) throws E {
         ExchangeSession session = connection.openSession(config, listener);
@@ -86,11 +92,11 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
     }
 
     /**
-     * Ends the attachment of a session, and waits until the exchange has done so. If it is the newest session, there is
-     * none for requests until the next is attached.
+     * Terminates a session's attachment, and blocks until the exchange confirms or the connection ends. After the
+     * current session is detached, {@link #request} needs another {@link #attach} first.
      *
-     * @param session one that {@link #attach} gave
-     * @throws E where that does not happen in time
+     * @param session a result of {@link #attach}
+     * @throws E if the exchange does not confirm in time
      */
     public void detach(ExchangeSession session) throws E {
         sessions.remove(session);
@@ -105,10 +111,11 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
     }
 
     /**
-     * {@return the outcome of a request on the newest session}
+     * Sends a request on the current {@link #session}, and blocks until the outcome is known.
      *
-     * @param writer sends one message; called again after a negative result
-     * @throws E where the outcome is not known in time
+     * @param writer sends one message and returns the sequence number; called again after a negative result
+     * @return the outcome; a rejection is a {@link RequestOutcome#status}, not an exception
+     * @throws E if the wait times out, or the session or connection ends; the request may still take effect
      */
     public RequestOutcome request(LongSupplier writer) throws E {
         CompletableFuture<RequestOutcome> outcome = requests.submit(writer);
@@ -126,12 +133,13 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
     }
 
     /**
-     * {@return all entries of a list} For example: {@code list(session().listing().begin(ListKind.LIMITS),
-     * ListedLimitDecoder::new).stream().map(Limit::of)}.
+     * Reads all pages of a list, and blocks until the last has arrived. For example:
+     * {@code list(session().listing().begin(ListKind.LIMITS), ListedLimitDecoder::new)}.
      *
-     * @param listing of the newest session, at its first page
-     * @param entry   makes a decoder of the list's entries
-     * @param <D>     the decoder
+     * @param listing a listing of the current session, at the first page
+     * @param entry   creates a decoder for one entry
+     * @param <D>     the type of the decoder
+     * @return one decoder for each entry
      * @throws E if the exchange rejects the list, or a page times out
      */
     public <D extends MessageDecoderFlyweight> List<D> list(Listing listing, Supplier<D> entry) throws E {
@@ -153,10 +161,12 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
     }
 
     /**
-     * {@return the {@code clientSeq} of a message, as soon as it is sent} It allocates nothing unless it has to wait.
+     * Sends a message, and blocks only while the session cannot take the message. Does not wait for the response, and
+     * allocates only if there is a wait.
      *
-     * @param writer sends one message; called again after a negative result
-     * @throws E where the exchange does not take it in time
+     * @param writer sends one message and returns the sequence number; called again after a negative result
+     * @return the message's sequence number ({@code clientSeq})
+     * @throws E if the message cannot be sent in time, or the session or connection ends
      */
     public long send(LongSupplier writer) throws E {
         long first = writer.getAsLong();
@@ -172,20 +182,20 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
     }
 
     /**
-     * Polls until everything that its sessions have sent has a response.
+     * Blocks until the exchange has answered every message of this client's attached sessions.
      *
-     * @throws E where that does not happen in time
+     * @throws E if the wait times out, or the current session or the connection ends
      */
     public void awaitAnswers() throws E {
         await("every message is answered", () -> sessions.stream().allMatch(each -> each.unacknowledged() == 0));
     }
 
     /**
-     * Polls until a condition holds.
+     * Polls the connection until a condition holds.
      *
-     * @param what      ends the sentence "waited in vain until"
+     * @param what      completes the failure's message "timed out waiting until ..."
      * @param condition tested between polls
-     * @throws E where it does not hold in time
+     * @throws E if the wait times out, or the current session or the connection ends
      */
     public void await(String what, BooleanSupplier condition) throws E {
         if (!pollUntil(condition, true)) {
@@ -194,15 +204,19 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
     }
 
     /**
-     * {@return what this client throws, for a failure that its caller has found}
+     * {@return a new exception of this client's type, for a failure that the caller has found}
      *
-     * @param text says what went wrong
+     * @param text the exception's message
      */
     public E failure(String text) {
         return failure.apply(text);
     }
 
-    /** {@return how much was read or sent} It idles if that is nothing. */
+    /**
+     * Polls the connection once, and passes the work count to the idle function.
+     *
+     * @return the work count; 0 if there was nothing to do
+     */
     public int poll() {
         int work = connection.poll();
         idle.accept(work);
@@ -254,6 +268,7 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
                 + (session == null ? "" : "; unanswered messages: " + session.unacknowledged());
     }
 
+    /** Closes the connection; see {@link ExchangeConnection#close}. */
     @Override
     public void close() {
         connection.close();

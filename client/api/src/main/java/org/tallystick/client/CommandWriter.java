@@ -9,8 +9,9 @@ import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.schema.OperatorCommand;
 
 /**
- * Frames the sequenced messages of a client. A subclass says where they go. Every method that sends one returns its {@code
- * clientSeq}, 1 or more, or a negative result; then nothing was sent.
+ * The base class that encodes a client's sequenced messages; a subclass supplies the buffer and the transport. Every
+ * method that sends a message returns the message's sequence number ({@code clientSeq}), 1 or more. A negative result,
+ * such as {@link ExchangeSession#BACK_PRESSURED}, means that nothing was sent.
  */
 public abstract class CommandWriter {
     /** Value of an optional number that is not given. */
@@ -29,32 +30,36 @@ public abstract class CommandWriter {
         // Programs extend ExchangeCommands.
     }
 
-    /** {@return where there is room for one message in {@link #buffer}, negative where there is none now} */
+    /**
+     * Claims space for one message.
+     *
+     * @return the offset of the space in {@link #buffer}; negative if there is no space now
+     */
     protected abstract int claim();
 
     /** {@return the buffer that messages are written to} */
     protected abstract MutableDirectBuffer buffer();
 
     /**
-     * Fills the header of the message that is being written, all but its time.
+     * Fills the command header of the message that is being written, except for the transact time.
      *
-     * @param command the header
+     * @param command the header to fill
      */
     protected abstract void begin(CommandHeaderEncoder command);
 
     /**
-     * Sends the message that was written.
+     * Sends the message that was written to {@link #buffer}.
      *
-     * @param offset that {@link #claim} returned
-     * @param length of the message in bytes, SBE header included
-     * @return clientSeq or a negative result
+     * @param offset the offset that {@link #claim} returned
+     * @param length the message's length in bytes, SBE header included
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     protected abstract long send(int offset, int length);
 
-    /** {@return why there was no room, a negative result} */
+    /** {@return the negative result that says why {@link #claim} found no space} */
     protected abstract long refusal();
 
-    /** {@return the clientSeq that the next message will have} */
+    /** {@return the sequence number ({@code clientSeq}) that the next message will have} */
     public abstract long nextClientSeq();
 
     /** Claims space for a message and fills its headers; false if there is none. All begin with the command header. */
@@ -88,7 +93,8 @@ public abstract class CommandWriter {
     }
 
     /**
-     * Sets the time that the messages from now on carry; in clock mode FLOW it becomes engine time.
+     * Sets the transact time of all following messages. An exchange in clock mode {@code FLOW} takes engine time from
+     * these timestamps.
      *
      * @param timeNs nanoseconds since the epoch, or {@link #ABSENT}
      */
@@ -97,11 +103,11 @@ public abstract class CommandWriter {
     }
 
     /**
-     * Sends any operator command of the data dictionary. The response is an {@code AdminReport}.
+     * Sends any operator command that the message schema defines. The response is an {@code AdminReport}.
      *
-     * @param operatorCommand with its values
-     * @return clientSeq or a negative result
-     * @throws IllegalArgumentException where a required value is left out; nothing was sent
+     * @param operatorCommand the command, with the fields set
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
+     * @throws IllegalArgumentException if a required field is missing; nothing was sent
      */
     public long command(OperatorCommand operatorCommand) {
         MutableDirectBuffer message = new ExpandableArrayBuffer();
@@ -111,13 +117,13 @@ public abstract class CommandWriter {
     }
 
     /**
-     * Sends a sequenced message that was encoded earlier, with its own transact time. Only token, {@code clientSeq} and
-     * session number become those of this session.
+     * Sends a copy of an encoded sequenced message, as a new message of this session. The copy keeps the transact time,
+     * and gets this session's token, session id and next {@code clientSeq}.
      *
-     * @param message holding it
-     * @param offset  of its SBE header
-     * @param length  in bytes, header included
-     * @return clientSeq or a negative result
+     * @param message the buffer that holds the message
+     * @param offset  the offset of the message's SBE header
+     * @param length  the message's length in bytes, SBE header included
+     * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long sendAgain(DirectBuffer message, int offset, int length) {
         int at = claim();

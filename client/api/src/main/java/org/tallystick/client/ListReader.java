@@ -20,15 +20,15 @@ import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * Reads the paged lists of an exchange. It has no thread and knows no kind of list: the caller names the decoder of the
- * entries, and decides how a request is sent. A page whose reports were lost is requested again. One that is rejected
- * or gets no response fails the result with a {@link PageException}.
+ * Reads the paged lists of an exchange, such as instruments or limits. The caller supplies the decoder of the entries.
+ * A reader starts no thread: use the reader on the thread that polls the session. A page whose reports were lost is
+ * requested again. If a page is rejected or gets no response, the future fails with a {@link PageException}.
  */
 public final class ListReader {
     private final ExchangeSession session;
     private final Function<LongSupplier, CompletableFuture<RequestOutcome>> requests;
 
-    /** A page was rejected, or got no response. */
+    /** Signals that the request for a page of a list was rejected, or got no response. */
     public static final class PageException extends IllegalStateException {
         private static final long serialVersionUID = 1;
 
@@ -54,7 +54,7 @@ public final class ListReader {
     }
 
     /**
-     * {@return a reader whose results complete while a client is polled}
+     * {@return a non-blocking reader, whose futures complete as the caller polls and calls {@link RequestClient#work}}
      *
      * @param client sends the requests
      */
@@ -63,20 +63,22 @@ public final class ListReader {
     }
 
     /**
-     * {@return a reader that waits for each page} Its results are ready for {@link #resultOf}.
+     * {@return a reader that blocks for each page} The reader's futures are already complete when returned;
+     * {@link #resultOf} unwraps the value.
      *
-     * @param session  at the exchange
-     * @param requests sends a request on that session, and waits for its outcome
+     * @param session  the session that requests the pages
+     * @param requests sends a request on that session, and waits for the outcome
      */
     public static ListReader blocking(ExchangeSession session, Function<LongSupplier, RequestOutcome> requests) {
         return new ListReader(session, request -> CompletableFuture.completedFuture(requests.apply(request)));
     }
 
     /**
-     * {@return the value of a result} It throws the cause of a failure.
+     * {@return the value of a completed future, or null if the future is not complete} If the future has failed, throws
+     * the cause, such as a {@link PageException}. Never blocks.
      *
-     * @param done a completed result
-     * @param <T>  its value
+     * @param done a future from a reader
+     * @param <T>  the type of the value
      */
     public static <T> T resultOf(CompletableFuture<T> done) {
         try {
@@ -87,11 +89,12 @@ public final class ListReader {
     }
 
     /**
-     * {@return all entries of a list}
+     * Reads all entries of a list.
      *
-     * @param kind  such as {@code LIMITS}
-     * @param entry such as {@code ListedLimitDecoder::new}
-     * @param <D>   the decoder
+     * @param kind  the list, such as {@code LIMITS}
+     * @param entry creates a decoder for one entry, such as {@code ListedLimitDecoder::new}
+     * @param <D>   the type of the decoder
+     * @return one decoder for each entry, once the last page has arrived
      */
     public <D extends MessageDecoderFlyweight> CompletableFuture<List<D>> all(ListKind kind, Supplier<D> entry) {
         List<D> entries = new ArrayList<>();
@@ -99,21 +102,23 @@ public final class ListReader {
     }
 
     /**
-     * {@return a future that completes after the last page}
+     * Reads a whole list, page by page.
      *
-     * @param kind   of the list
+     * @param kind   the list, such as {@code LIMITS}
      * @param onPage receives each page once
+     * @return a future that completes after the last page
      */
     public CompletableFuture<Void> pages(ListKind kind, Consumer<RequestOutcome> onPage) {
         return pages(session.listing().begin(kind), onPage, () -> false);
     }
 
     /**
-     * {@return a future that completes after the last wanted page}
+     * Reads a list page by page, until the list ends or the caller has enough.
      *
-     * @param listing   at its first page, with any filters
+     * @param listing   a listing at the first page, with any filters set
      * @param onPage    receives each page once
-     * @param hasEnough ends the reading early
+     * @param hasEnough tested after each page; true ends the reading
+     * @return a future that completes after the last page read
      */
     public CompletableFuture<Void> pages(Listing listing, Consumer<RequestOutcome> onPage, BooleanSupplier hasEnough) {
         return repeat(listing::requestPage, page -> {
@@ -124,9 +129,10 @@ public final class ListReader {
     }
 
     /**
-     * {@return a future that completes after the last key}
+     * Reads the registered public keys into a table.
      *
      * @param table receives the keys that the session may see
+     * @return a future that completes after the last key
      */
     public CompletableFuture<Void> keys(KeyTable table) {
         int[] next = {1};
@@ -138,10 +144,11 @@ public final class ListReader {
     }
 
     /**
-     * {@return a future that completes after the last page of a list with its own cursor}
+     * Reads a list whose cursor the caller keeps, by repeating a request until the last page has arrived.
      *
-     * @param request asks for the page at the cursor
-     * @param isLast  receives each page once, and moves the cursor
+     * @param request sends the request for the page at the cursor, and returns the message's sequence number
+     * @param isLast  receives each page once, advances the cursor, and returns true for the last page
+     * @return a future that completes after the last page
      */
     public CompletableFuture<Void> repeat(LongSupplier request, Predicate<RequestOutcome> isLast) {
         CompletableFuture<Void> result = new CompletableFuture<>();

@@ -22,19 +22,19 @@ import org.tallystick.codecs.entry.OrderMassCancelRequestDecoder;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * Sends requests through a session, and gives each its {@link RequestOutcome}. A request is any function that sends one
- * sequenced message. It waits under back pressure and during a failover, and the session applies it exactly once.
+ * Sends requests through a session without blocking, and gives each a future of the {@link RequestOutcome}. A request
+ * is any function that sends one sequenced message. Requests are queued under back pressure and during a failover, and
+ * none is applied twice.
  *
- * <p>A request ends with the report that concludes it, such as a rejection or an {@code AdminReport}. Without one, it
- * ends when all reports of its transaction have come. A mass cancel ends with its report, found by its
- * {@code massCancelId}.
+ * <p>A request ends with a concluding report, such as a rejection or an {@code AdminReport}, or else when all reports
+ * of the request's transaction have arrived. A mass cancel ends with the report that has the same {@code massCancelId}.
  *
- * <p>The session's listener still receives every report. Messages that are sent on the session directly cost nothing
- * here. Call {@link #work} after each {@link ExchangeConnection#poll}, on the same thread; the futures complete in
- * these two calls. {@link BlockingClient} does that for a caller that waits.
+ * <p>The session's listener still receives every report. Messages that are sent directly on the session are not
+ * tracked. Call {@link #work} after each {@link ExchangeConnection#poll}, on the same thread. The futures complete in
+ * these two calls, so never block that thread on a future; use {@link BlockingClient} to wait.
  */
 public final class RequestClient {
-    /** Result of a request's function: it is held back for now, and later requests may be sent first. */
+    /** The result with which a request's writer postpones the request, and lets later requests go first. */
     public static final long HELD = Long.MIN_VALUE;
 
     private final ExchangeSession session;
@@ -63,11 +63,11 @@ public final class RequestClient {
     }
 
     /**
-     * Takes over the requests of a session, which can have one such client.
+     * Creates the request client of a session. A session can have only one: a new client displaces the old one.
      *
-     * @param session that need not be established yet
-     * @param timeout how long a request may wait to be sent, and how long for its outcome after that
-     * @param clock   for these deadlines
+     * @param session the session to send on, which need not be established yet
+     * @param timeout the time limit for sending a request, and then again for the outcome to arrive
+     * @param clock   measures the timeout
      */
     public RequestClient(ExchangeSession session, Duration timeout, NanoClock clock) {
         this.session = session;
@@ -87,21 +87,26 @@ public final class RequestClient {
     }
 
     /**
-     * {@return the outcome of a request, of which as many may be open as the session has messages under way}
+     * Queues a request, which {@link #work} sends after the earlier ones. The outcome is {@code OVERLOADED} if
+     * {@link SessionConfig#maxUnacknowledged} requests are already open.
      *
-     * @param writer see {@link #submit(LongSupplier, int, boolean)}
+     * @param writer sends one message and returns the sequence number; called again after a negative result
+     * @return the outcome; fails only if the writer throws an {@link IllegalArgumentException} or
+     *     {@link IllegalStateException}
      */
     public CompletableFuture<RequestOutcome> submit(LongSupplier writer) {
         return submit(writer, session.config().maxUnacknowledged(), false);
     }
 
     /**
-     * {@return the outcome of a request, which is sent after those before it} The future fails only with the {@link
-     * IllegalArgumentException} or {@link IllegalStateException} of the writer.
+     * Queues a request, which {@link #work} sends after the earlier ones, with a limit on the open requests.
      *
-     * @param writer            sends one message and returns its {@code clientSeq}; called again after a negative result
-     * @param maxOpen           the request is {@code OVERLOADED} if so many are open
-     * @param endsAtFirstReport saves an order a round trip; its outcome then lacks the fills
+     * @param writer            sends one message and returns the sequence number; called again after a negative result
+     * @param maxOpen           the outcome is {@code OVERLOADED} if this many requests are already open
+     * @param endsAtFirstReport whether to complete at the first response, which saves an order a round trip; the
+     *                          outcome then lacks the fills
+     * @return the outcome; fails only if the writer throws an {@link IllegalArgumentException} or
+     *     {@link IllegalStateException}
      */
     public CompletableFuture<RequestOutcome> submit(LongSupplier writer, int maxOpen, boolean endsAtFirstReport) {
         Request request = new Request();
@@ -117,12 +122,14 @@ public final class RequestClient {
     }
 
     /**
-     * {@return the outcome of a cancel, mass cancel or kill} It keeps its place, but a full window does not stop it:
-     * the requests that wait before it are sent with {@link ExchangeSession#aheadOfCancel}.
+     * Queues a cancel, mass cancel or kill, which may exceed the session's window of unanswered messages. The order of
+     * requests is kept: those queued earlier are sent first, with {@link ExchangeSession#aheadOfCancel}.
      *
-     * @param writer            see {@link #submit(LongSupplier, int, boolean)}
-     * @param maxOpen           the request is {@code OVERLOADED} if so many are open; choose more than for orders
-     * @param endsAtFirstReport whether the first report in response to it is its outcome
+     * @param writer            sends one message and returns the sequence number; called again after a negative result
+     * @param maxOpen           the outcome is {@code OVERLOADED} if this many requests are already open; choose more
+     *                          than for orders
+     * @param endsAtFirstReport whether to complete at the first response
+     * @return the outcome, as from {@link #submit(LongSupplier, int, boolean)}
      */
     public CompletableFuture<RequestOutcome> submitUrgent(LongSupplier writer, int maxOpen, boolean endsAtFirstReport) {
         CompletableFuture<RequestOutcome> outcome = submit(writer, maxOpen, endsAtFirstReport);
@@ -133,7 +140,8 @@ public final class RequestClient {
     }
 
     /**
-     * {@return the outcome of a request that has ended} It throws what the writer has thrown.
+     * {@return the outcome in a completed future, or null if the future is not complete} Rethrows the exception of the
+     * request's writer, and never blocks.
      *
      * @param done a result of {@link #submit}
      */
@@ -145,7 +153,12 @@ public final class RequestClient {
         }
     }
 
-    /** {@return how many requests it sent} It also ends those whose time has run out or whose session has ended. */
+    /**
+     * Sends the queued requests that the session can take, and ends the requests that have timed out or whose session
+     * has ended. Call this after each {@link ExchangeConnection#poll}, on the same thread.
+     *
+     * @return the number of requests that were sent, or whose writer threw
+     */
     public int work() {
         long nowNs = clock.nanoTime();
         endOverdue(nowNs, session.isEnded() ? Long.MIN_VALUE : timeoutNs);
@@ -158,7 +171,10 @@ public final class RequestClient {
         return count;
     }
 
-    /** Ends all open requests as {@code NOT_SENT} or {@code UNKNOWN}. The session still resends those that it took. */
+    /**
+     * Ends all open requests: queued ones as {@code NOT_SENT}, and sent ones as {@code UNKNOWN}. The session still
+     * resends the sent ones if necessary, so those may yet take effect.
+     */
     public void abandon() {
         endOverdue(clock.nanoTime(), Long.MIN_VALUE);
     }

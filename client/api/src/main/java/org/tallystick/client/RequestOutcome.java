@@ -32,23 +32,26 @@ import org.tallystick.codecs.types.RefusalDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.RestateReason;
 
-/** What became of a request of a {@link RequestClient}, with copies of the reports that it caused. */
+/** The result of a request of a {@link RequestClient} or {@link BlockingClient}, with copies of the reports. */
 public final class RequestOutcome {
-    /** Only {@code UNKNOWN} leaves open whether the request took effect. */
+    /** How a request ended. Only {@code UNKNOWN} leaves open whether the request took effect. */
     public enum Status {
-        /** The exchange applied it. */
+        /** The exchange applied the request. */
         APPLIED,
-        /** The exchange rejected it, for the {@link RequestOutcome#reason()}. */
+        /** The exchange rejected the request; {@link RequestOutcome#reason()} says why. */
         REFUSED,
-        /** Its {@linkplain ExchangeSession#once key} was known, so nothing was done. */
+        /** The exchange had already seen the {@linkplain ExchangeSession#once request key}, and did nothing. */
         REPEATED,
-        /** Too many requests were open, so it was not sent. */
+        /** The request was not sent, because too many requests were open. */
         OVERLOADED,
-        /** The session did not take it in time, or ended first. */
+        /** The request was not sent before the timeout, the end of the session or {@link RequestClient#abandon}. */
         NOT_SENT,
-        /** It was lost, and was {@linkplain SessionConfig#maxAge too old} to be sent again. */
+        /** The request was lost in transit, and was {@linkplain SessionConfig#maxAge too old} to be resent. */
         GIVEN_UP,
-        /** It was sent. Then the time ran out, the session ended, or all its reports were lost. */
+        /**
+         * The request was sent, but then the wait timed out or was abandoned, the session ended, or all the request's
+         * reports were lost. Look up the effect before you repeat the request.
+         */
         UNKNOWN
     }
 
@@ -75,46 +78,47 @@ public final class RequestOutcome {
     }
 
     /**
-     * {@return why the request was rejected, else {@code NONE}} With {@code REPEATED} it is why the first request was
-     * rejected, and with {@code NOT_SENT} why the session was.
+     * {@return why the request was rejected, otherwise {@code NONE}} With {@code REPEATED}, the reason applies to the
+     * original request. With {@code NOT_SENT}, the reason says why the session was rejected.
      */
     public RejectReason reason() {
         return reason;
     }
 
-    /** {@return the field of an order that the refusal names, or null} */
+    /** {@return the order field that caused the rejection, or null if the exchange names none} */
     public OrderField rejectField() {
         return rejectField;
     }
 
-    /** {@return the field of an operator command that the refusal names, by its name in the schema; or null} */
+    /** {@return the schema name of the operator command's field that caused the rejection, or null} */
     public String badField() {
         return badField;
     }
 
     /**
-     * {@return what would have passed in the {@link #badField}, in its unit; else {@link ExchangeCommands#ABSENT}} It is the
-     * most that the field may be, the tick that it is off, or the tier that it must exceed.
+     * {@return the limit that the {@link #badField} violated, in that field's unit, or {@link ExchangeCommands#ABSENT}}
+     * The limit is the field's maximum, the tick size that the value missed, or the tier that the value must exceed.
      */
     public long badFieldBound() {
         return badFieldBound;
     }
 
     /**
-     * {@return the details of the limit, trading block, collar or funds check that rejected the request, or null} Of a
-     * mass quote, it is about the first side that one of them rejected. A mass quote counts as {@code REFUSED} only if
-     * all its sides are.
+     * {@return the details of the limit, trading block, collar or funds check that rejected the request, or null} For a
+     * mass quote, the details are about the first side that such a check rejected. A mass quote is {@code REFUSED} only
+     * if all sides are rejected.
      */
     public Refusal refusal() {
         return refusal;
     }
 
     /**
-     * {@return whether a report is of a kind that responds to a request} All others report what the exchange did by
-     * itself. Those may come before the response, and with its {@code clientSeq}: a scheduled uncross or an expiry
-     * happens in the transaction of whichever command comes next.
+     * {@return whether an execution report is of a kind that responds to a request} Other reports, such as fills and
+     * expiries, are unsolicited. An unsolicited report may precede the response and carry the request's
+     * {@code clientSeq}, because a scheduled uncross or an expiry happens in the transaction of whichever command comes
+     * next.
      *
-     * @param report of an order
+     * @param report the report to classify
      */
     public static boolean isAnswer(ExecutionReportDecoder report) {
         return switch (report.execType()) {
@@ -145,21 +149,21 @@ public final class RequestOutcome {
         return isAnswered;
     }
 
-    /** {@return the log position in the last report, 0 without any} */
+    /** {@return the log position that the request's last report states; 0 if there is no report} */
     public long logPosition() {
         return logPosition;
     }
 
-    /** {@return whether the session lost reports while the request was open, so that its oldest may be missing} */
+    /** {@return whether the session lost reports while the request was open, so the earliest reports may be missing} */
     public boolean hasLostReports() {
         return hasLostReports;
     }
 
     /**
-     * {@return the reports of one type, oldest first} A mass cancel keeps none of its execution reports.
+     * {@return the request's reports of one type, oldest first} The execution reports of a mass cancel are not kept.
      *
-     * @param type makes a decoder, like {@code ExecutionReportDecoder::new}
-     * @param <D>  the decoder
+     * @param type creates a decoder, such as {@code ExecutionReportDecoder::new}
+     * @param <D>  the type of the decoder
      */
     public <D extends MessageDecoderFlyweight> List<D> all(Supplier<D> type) {
         int templateId = type.get().sbeTemplateId();
@@ -170,10 +174,10 @@ public final class RequestOutcome {
     }
 
     /**
-     * {@return the first report of a type, or null}
+     * {@return the request's first report of one type, or null if there is none}
      *
-     * @param type makes a decoder
-     * @param <D>  the decoder
+     * @param type creates a decoder, such as {@code AdminReportDecoder::new}
+     * @param <D>  the type of the decoder
      */
     public <D extends MessageDecoderFlyweight> D first(Supplier<D> type) {
         List<D> all = all(type);

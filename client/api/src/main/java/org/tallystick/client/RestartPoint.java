@@ -11,13 +11,13 @@ import org.tallystick.codecs.InternalApi;
  *
  * @param participant   name of the participant
  * @param session       name of the session
- * @param clusterId     identifies the exchange; 0 if unknown, which needs a connection without a key
- * @param takeoverId    the exchange's latest takeover, 0 for none
- * @param generation    the exchange's latest restore from a backup, 0 for none
+ * @param clusterId     identifies the exchange; 0 if unknown, which happens only on a connection without a key
+ * @param takeoverId    the id of the exchange's latest takeover by another site; 0 for none
+ * @param generation    identifies the exchange's latest restore from a backup; 0 for none
  * @param sessionId     the number that the exchange gave the session
- * @param nextReportSeq the first report that the program has not processed, 1 or more
- * @param logPosition   log position of the report before that one; 0 if unknown
- * @param timeNs        engine time of the report before that one; 0 if unknown
+ * @param nextReportSeq the sequence number of the first report that the program has not processed, 1 or more
+ * @param logPosition   the log position of the last processed report; 0 if unknown
+ * @param timeNs        the engine time of the last processed report, in nanoseconds since the epoch; 0 if unknown
  */
 @SuppressWarnings("PMD.DanglingJavadoc") // PMD does not see that a compact constructor has Javadoc.
 public record RestartPoint(
@@ -34,7 +34,7 @@ public record RestartPoint(
             + " generation=(\\d+) session=(\\d+) next=(\\d+) log=(\\d+) time=(-?\\d+)");
 
     /**
-     * Checks the ranges of the values.
+     * Creates a point, and checks the ranges of the values.
      *
      * @param participant   name of the participant
      * @param session       name of the session
@@ -45,6 +45,7 @@ public record RestartPoint(
      * @param nextReportSeq 1 or more
      * @param logPosition   0 or more
      * @param timeNs        any number
+     * @throws IllegalArgumentException if a number is out of range
      */
     public RestartPoint {
         Objects.requireNonNull(participant, "participant");
@@ -86,7 +87,7 @@ public record RestartPoint(
     /**
      * {@return the rejection if this point names another participant or session, otherwise null}
      *
-     * @param config of the session to restart
+     * @param config the configuration of the session to restart
      */
     @InternalApi
     public RestartException mismatchWith(SessionConfig config) {
