@@ -4,45 +4,48 @@ import java.math.BigDecimal;
 import org.tallystick.codecs.clearing.ExactNumber;
 
 /**
- * Something that accounts own, such as a currency. Its amounts have exactly its decimals.
+ * Something that accounts own, such as a currency. Messages carry amounts as whole numbers of the asset's smallest
+ * unit.
  *
- * @param id       which no instrument has
- * @param symbol   which no instrument has
- * @param decimals of its smallest unit
+ * @param id       the asset's id, which no instrument shares
+ * @param symbol   the asset's symbol, which no instrument shares
+ * @param decimals the decimal places of an amount, 0 to 18; with 2, the smallest unit is 0.01
  */
 public record Asset(int id, String symbol, int decimals) {
     /**
-     * {@return the amount that a number of smallest units stands for}
+     * Converts smallest units to a decimal amount: with two decimals, 10040 becomes 100.40.
      *
-     * @param units without the decimal point
+     * @param units the amount in the asset's smallest unit
+     * @return the exact amount
      */
     public BigDecimal amount(long units) {
         return BigDecimal.valueOf(units, decimals);
     }
 
     /**
-     * {@return the amount that a number of smallest units stands for}
+     * Converts smallest units, which may exceed a {@code long}, to a decimal amount.
      *
-     * @param units without the decimal point
+     * @param units the amount in the asset's smallest unit
+     * @return the exact amount
      */
     public BigDecimal amount(ExactNumber units) {
         return new BigDecimal(units.toBigInteger(), decimals);
     }
 
     /**
-     * {@return an amount in smallest units, as messages have it}
+     * {@return an amount in the asset's smallest unit, as messages carry amounts} With two decimals, 100.40 is 10040.
      *
-     * @param amount with at most the decimals of the asset
-     * @throws IllegalArgumentException where it has too many decimals, or needs more than 63 bits
+     * @param amount the decimal amount
+     * @throws IllegalArgumentException if the amount would have to be rounded, or the result does not fit a long
      */
     public long units(BigDecimal amount) {
         return Steps.of("an amount of " + symbol, amount, decimals, 1);
     }
 
     /**
-     * {@return an amount with the symbol, such as "100.40 USD"}
+     * {@return an amount followed by the asset's symbol, such as "100.40 USD"}
      *
-     * @param amount with at most the decimals of the asset
+     * @param amount the decimal amount, which is printed without rounding
      */
     public String text(BigDecimal amount) {
         return amount.toPlainString() + " " + symbol;

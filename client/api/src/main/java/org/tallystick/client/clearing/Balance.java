@@ -6,17 +6,19 @@ import org.tallystick.codecs.entry.ListedBalanceDecoder;
 import org.tallystick.codecs.types.LedgerAccount;
 
 /**
- * The money of an account, or of the exchange, in one asset. The exchange's own money has no hold and no margin.
+ * The money of an account, or of the exchange, in one asset. Amounts are exact decimals, such as 100.40 for USD. The
+ * exchange's own money has no hold and no margin.
  *
- * @param kind         {@code CASH} for an account; else {@code FEES}, {@code COMMON_POOL} or {@code POOL}
- * @param accountId    with {@code CASH}; else 0
- * @param instrumentId with {@code POOL}; else 0
- * @param asset        of all figures
- * @param balance      cash and hold together
- * @param hold         what spot orders keep
- * @param margin       initial margins, order losses and unsettled losses of derivatives
- * @param available    cash less margin; it may be negative
- * @param debt         the unpaid losses that the account owes to an insurance fund; no other figure includes them
+ * @param kind         {@code CASH} for an account; for the exchange {@code FEES}, {@code COMMON_POOL} (an asset's
+ *                     common insurance fund) or {@code POOL} (a derivative's insurance fund)
+ * @param accountId    the account if the kind is {@code CASH}; otherwise 0
+ * @param instrumentId the derivative if the kind is {@code POOL}; otherwise 0
+ * @param asset        the asset of all amounts
+ * @param balance      cash plus hold
+ * @param hold         the amount reserved for open spot orders
+ * @param margin       the sum of the initial margins, order losses and unsettled losses in derivatives
+ * @param available    cash less margin; may be negative
+ * @param debt         the unpaid losses that the account owes to an insurance fund; no other figure includes the debt
  */
 public record Balance(
         LedgerAccount kind,
@@ -35,16 +37,16 @@ public record Balance(
             .thenComparingInt(Balance::instrumentId);
 
     /**
-     * A balance without debt.
+     * Creates a balance without debt.
      *
-     * @param kind         {@code CASH} for an account; else {@code FEES}, {@code COMMON_POOL} or {@code POOL}
-     * @param accountId    with {@code CASH}; else 0
-     * @param instrumentId with {@code POOL}; else 0
-     * @param asset        of all figures
-     * @param balance      cash and hold together
-     * @param hold         what spot orders keep
-     * @param margin       initial margins, order losses and unsettled losses of derivatives
-     * @param available    cash less margin; it may be negative
+     * @param kind         {@code CASH} for an account; otherwise {@code FEES}, {@code COMMON_POOL} or {@code POOL}
+     * @param accountId    the account if the kind is {@code CASH}; otherwise 0
+     * @param instrumentId the derivative if the kind is {@code POOL}; otherwise 0
+     * @param asset        the asset of all amounts
+     * @param balance      cash plus hold
+     * @param hold         the amount reserved for open spot orders
+     * @param margin       the sum of the initial margins, order losses and unsettled losses in derivatives
+     * @param available    cash less margin; may be negative
      */
     public Balance(
             LedgerAccount kind,
@@ -73,10 +75,10 @@ public record Balance(
     }
 
     /**
-     * {@return a copy of an entry of the list {@code BALANCES}, whose asset the caller has looked up}
+     * {@return a copy of an entry of the exchange's list {@code BALANCES}}
      *
-     * @param listed the report
-     * @param asset  that it names
+     * @param listed the list entry
+     * @param asset  the asset that the entry names
      */
     public static Balance of(ListedBalanceDecoder listed, Asset asset) {
         return new Balance(
@@ -91,17 +93,17 @@ public record Balance(
                 asset.amount(Math.max(0, listed.debt())));
     }
 
-    /** {@return whether it belongs to an account, and not to the exchange} */
+    /** {@return whether this balance belongs to an account, and not to the exchange} */
     public boolean isOfAccount() {
         return kind == LedgerAccount.CASH;
     }
 
-    /** {@return the balance less the hold} */
+    /** {@return the cash: the balance less the amount on hold for spot orders} */
     public BigDecimal cash() {
         return balance.subtract(hold);
     }
 
-    /** {@return whether all its figures are 0} */
+    /** {@return whether all amounts of this balance are 0} */
     public boolean isEmpty() {
         return balance.signum() == 0 && margin.signum() == 0 && debt.signum() == 0;
     }

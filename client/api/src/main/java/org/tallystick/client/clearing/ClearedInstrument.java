@@ -10,22 +10,24 @@ import org.tallystick.codecs.entry.ListedClearingDecoder;
 import org.tallystick.codecs.types.ClearingKind;
 
 /**
- * An instrument whose trades move money, as it stands at one moment.
+ * A snapshot of a cleared instrument: one whose trades move money. Prices and amounts are exact decimals.
  *
- * @param id          of the instrument
- * @param symbol      of the instrument
- * @param contract    its clearing parameters, units and arithmetic
- * @param quote       the asset of values, fees and margin
- * @param base        the asset that a spot trade delivers; null for a derivative
- * @param mark        null for spot, and before the first
- * @param index       of a derivative; null before the first
- * @param pool        the insurance of a derivative, in the quote asset
- * @param makerFeePpm what the participant pays for which it was asked; else the instrument's default rate
- * @param takerFeePpm likewise
- * @param isExpired   whether it has had its final price
- * @param safeguards  anchor, price guard and budget; never null
- * @param settlementTerms liquidation fee, funding terms and basis; {@link SettlementTerms#NONE} where it has none
- * @param nextFunding null while no funding is scheduled
+ * @param id              the instrument's id
+ * @param symbol          the instrument's symbol
+ * @param contract        the clearing parameters, tick and lot sizes, and the arithmetic of values and margins
+ * @param quote           the asset of values, fees and margin
+ * @param base            the asset that a spot trade delivers; null for a derivative
+ * @param mark            the mark price; null for spot, and before the first mark price
+ * @param index           the index price; null for spot, and before the first index price
+ * @param pool            the balance of a derivative's insurance fund, in the quote asset
+ * @param makerFeePpm     the maker fee in parts per million of a trade's value, negative for a rebate: the
+ *                        participant's rate if looked up for a participant, otherwise the instrument's
+ * @param takerFeePpm     the taker fee in parts per million of a trade's value: the participant's rate if looked up for
+ *                        a participant, otherwise the instrument's
+ * @param isExpired       whether the derivative was settled at a final price
+ * @param safeguards      the stale price check, price guard and liquidation budget; never null
+ * @param settlementTerms the liquidation fee, funding terms and basis; {@link SettlementTerms#NONE} without any
+ * @param nextFunding     the next scheduled funding; null if none is scheduled
  */
 public record ClearedInstrument(
         int id,
@@ -43,20 +45,20 @@ public record ClearedInstrument(
         SettlementTerms settlementTerms,
         NextFunding nextFunding) {
     /**
-     * An instrument without settlement terms.
+     * Creates an instrument without settlement terms or scheduled funding.
      *
-     * @param id          of the instrument
-     * @param symbol      of the instrument
-     * @param contract    its clearing parameters, units and arithmetic
+     * @param id          the instrument's id
+     * @param symbol      the instrument's symbol
+     * @param contract    the clearing parameters, and the tick and lot sizes
      * @param quote       the asset of values, fees and margin
      * @param base        the asset that a spot trade delivers; null for a derivative
-     * @param mark        null for spot, and before the first
-     * @param index       of a derivative; null before the first
-     * @param pool        the insurance of a derivative, in the quote asset
-     * @param makerFeePpm what the participant pays for which it was asked; else the instrument's default rate
-     * @param takerFeePpm likewise
-     * @param isExpired   whether it has had its final price
-     * @param safeguards  anchor, price guard and budget; never null
+     * @param mark        the mark price, or null
+     * @param index       the index price, or null
+     * @param pool        the balance of a derivative's insurance fund, in the quote asset
+     * @param makerFeePpm the maker fee in parts per million, negative for a rebate
+     * @param takerFeePpm the taker fee in parts per million
+     * @param isExpired   whether the derivative was settled at a final price
+     * @param safeguards  the stale price check, price guard and liquidation budget; never null
      */
     public ClearedInstrument(
             int id,
@@ -89,19 +91,19 @@ public record ClearedInstrument(
     }
 
     /**
-     * An instrument without safeguards.
+     * Creates an instrument without safeguards, settlement terms or scheduled funding.
      *
-     * @param id          of the instrument
-     * @param symbol      of the instrument
-     * @param contract    its clearing parameters, units and arithmetic
+     * @param id          the instrument's id
+     * @param symbol      the instrument's symbol
+     * @param contract    the clearing parameters, and the tick and lot sizes
      * @param quote       the asset of values, fees and margin
      * @param base        the asset that a spot trade delivers; null for a derivative
-     * @param mark        null for spot, and before the first
-     * @param index       of a derivative; null before the first
-     * @param pool        the insurance of a derivative, in the quote asset
-     * @param makerFeePpm what the participant pays for which it was asked; else the instrument's default rate
-     * @param takerFeePpm likewise
-     * @param isExpired   whether it has had its final price
+     * @param mark        the mark price, or null
+     * @param index       the index price, or null
+     * @param pool        the balance of a derivative's insurance fund, in the quote asset
+     * @param makerFeePpm the maker fee in parts per million, negative for a rebate
+     * @param takerFeePpm the taker fee in parts per million
+     * @param isExpired   whether the derivative was settled at a final price
      */
     public ClearedInstrument(
             int id,
@@ -130,15 +132,19 @@ public record ClearedInstrument(
                 Safeguards.NONE);
     }
 
-    /** {@return whether it is a live derivative whose computed mark moves freely: without an index, or under version 3} */
+    /**
+     * {@return whether this is a live derivative whose computed mark price is not tied to an index} That is so before
+     * the first index price, and always under version 3 of the rules.
+     */
     public boolean isUnprotected() {
         return isUnprotected(isDerivative() && !isExpired, index != null, safeguards.isInForce());
     }
 
     /**
-     * {@return the same of an entry of the list {@code CLEARING}}
+     * {@return whether an entry of the exchange's list {@code CLEARING} describes an {@linkplain #isUnprotected()
+     * unprotected} derivative}
      *
-     * @param listed the report
+     * @param listed the list entry
      */
     public static boolean isUnprotected(ListedClearingDecoder listed) {
         return isUnprotected(
@@ -151,25 +157,28 @@ public record ClearedInstrument(
         return isLiveDerivative && !(hasIndex && hasSafeguards);
     }
 
-    /** {@return the terms of a derivative that an operator can replace} */
+    /**
+     * {@return a derivative's margin tiers, liquidation range and maximum price age} See {@link Treasury#marginTerms}.
+     */
     public MarginTerms marginTerms() {
         return MarginTerms.of(terms(), safeguards.maxPriceAgeMs());
     }
 
-    /** {@return what the operator has stated} */
+    /** {@return the clearing parameters, such as the kind, the multiplier and the instrument's own fee rates} */
     public ClearingTerms terms() {
         return contract.terms();
     }
 
-    /** {@return whether it is a future or a perpetual} */
+    /** {@return whether this instrument is a future or a perpetual} */
     public boolean isDerivative() {
         return terms().isDerivative();
     }
 
     /**
-     * {@return a price as messages have it, with its decimals; null for an absent one}
+     * Converts a price from a message to a decimal: with two price decimals, 1005 becomes 10.05.
      *
-     * @param units without the decimal point
+     * @param units the price without the decimal point, not a number of ticks
+     * @return the exact price; null for {@link Long#MIN_VALUE}, which means absent
      */
     public BigDecimal price(long units) {
         return price(contract, units);
@@ -182,19 +191,20 @@ public record ClearedInstrument(
     }
 
     /**
-     * {@return a quantity as messages have it, with its decimals}
+     * Converts a quantity from a message to a decimal: with three quantity decimals, 1500 becomes 1.500.
      *
-     * @param units without the decimal point
+     * @param units the quantity without the decimal point, not a number of lots
+     * @return the exact quantity
      */
     public BigDecimal quantity(ExactNumber units) {
         return new BigDecimal(units.toBigInteger(), contract.units().qtyDecimals());
     }
 
     /**
-     * {@return a price in ticks}
+     * {@return a price as a number of ticks: the price divided by the tick size}
      *
-     * @param price of the instrument
-     * @throws IllegalArgumentException where it is off the tick
+     * @param price the decimal price
+     * @throws IllegalArgumentException if the price is not a multiple of the tick size, or is too large
      */
     public long ticks(BigDecimal price) {
         return Steps.of(
@@ -205,10 +215,10 @@ public record ClearedInstrument(
     }
 
     /**
-     * {@return the quantity of an order in lots}
+     * {@return a quantity as a number of lots: the quantity divided by the lot size}
      *
-     * @param quantity of the instrument
-     * @throws IllegalArgumentException where it is off the lot
+     * @param quantity the decimal quantity
+     * @throws IllegalArgumentException if the quantity is not a multiple of the lot size, or is too large
      */
     public long lots(BigDecimal quantity) {
         return Steps.of(

@@ -1,70 +1,74 @@
 package org.tallystick.client.clearing;
 
 /**
- * Is notified of what a transaction has changed in a {@link LedgerReplica}, once for each thing, when the transaction
- * has ended.
+ * Receives what a transaction has changed in a {@link LedgerReplica}. The calls come after the transaction has ended,
+ * on the thread that applies the events, so the ledger already has the new figures. Each changed account, instrument
+ * and asset is reported once per transaction.
  */
 @FunctionalInterface
 public interface LedgerListener {
     /**
-     * A balance, a debt or a position of an account may have changed.
+     * Reports that a balance, debt or position of an account may have changed. A mark price changes every account that
+     * has a position in the derivative.
      *
-     * @param accountId 0 for the liquidation account
+     * @param accountId the account, or 0 for the liquidation account
      */
     void onAccount(int accountId);
 
     /**
-     * A cleared instrument is new, or has a new mark price, index price, insurance fund balance, parameters,
-     * safeguards, settlement terms or next funding. An anchor that ages is no change.
+     * Reports that a cleared instrument is new, or has a new mark price, index price, insurance fund balance,
+     * parameters, safeguards, settlement terms or next funding. Not called when prices become stale merely by age.
      *
-     * @param instrumentId of the instrument
+     * @param instrumentId the id to pass to {@link LedgerView#instrument(int)}
      */
     default void onInstrument(int instrumentId) {}
 
     /**
-     * An asset is new, or its fees or its common insurance fund have changed.
+     * Reports that an asset is new, or that the exchange's fee balance or common insurance fund in the asset changed.
      *
-     * @param assetId of the asset
+     * @param assetId the id to pass to {@link LedgerView#asset(int)}
      */
     default void onAsset(int assetId) {}
 
     /**
-     * A position was liquidated or deleveraged, in whole or in part, or has expired. These calls come first,
-     * in the order of their events.
+     * Reports that a position was liquidated or deleveraged, in whole or in part, or has expired. These calls precede
+     * the transaction's other callbacks, and come in the order of the events.
      *
-     * @param liquidation whose, how much, and what was left
+     * @param liquidation the account, the quantity closed and the position left
      */
     default void onLiquidation(Liquidation liquidation) {}
 
     /**
-     * A liquidated account got back part of its {@linkplain Liquidation#charge charge}, in the same transaction.
+     * Reports that a liquidated account got back part of its {@linkplain Liquidation#charge charge}, in the transaction
+     * of the liquidation.
      *
-     * @param accountId    of the account
-     * @param instrumentId of the derivative
-     * @param amount       in the smallest unit of its quote asset
+     * @param accountId    the liquidated account
+     * @param instrumentId the derivative
+     * @param amount       the refund, in the smallest unit of the derivative's quote asset
      */
     default void onRefund(int accountId, int instrumentId, long amount) {}
 
     /**
-     * A cleared instrument was delisted. The ledger no longer has it.
+     * Reports that a cleared instrument was delisted and removed from the ledger.
      *
-     * @param instrumentId of the instrument, which is never reused
+     * @param instrumentId the instrument's id, which is never reused
      */
     default void onDelisted(int instrumentId) {}
 
     /**
-     * An account was closed. The ledger no longer has it.
+     * Reports that an account was closed and removed from the ledger.
      *
-     * @param accountId of the account, which is never reused
+     * @param accountId the account's id, which is never reused
      */
     default void onAccountClosed(int accountId) {}
 
     /**
-     * Money was frozen or released. {@link LedgerReplica#isFrozen} combines the freezes of an account and its participant.
+     * Reports that the money of an account or a participant was frozen or unfrozen. {@link LedgerReplica#isFrozen}
+     * combines both kinds of freeze.
      *
-     * @param participantId whose it is
-     * @param accountId     0 for the whole participant
-     * @param isFrozen      false for a release
+     * @param participantId the owner of the money
+     * @param accountId     the account, or 0 for the whole participant
+     * @param isFrozen      true if the freeze began, false if it ended
      */
     default void onFreeze(int participantId, int accountId, boolean isFrozen) {}
 }

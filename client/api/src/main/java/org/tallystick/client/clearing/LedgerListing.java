@@ -20,8 +20,9 @@ import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * One walk through the lists that make a {@link ListedLedger}, page by page. It reads each list before those that it
- * refers to, so an asset or an instrument that is defined meanwhile is never missing.
+ * Reads a {@link ListedLedger} from the exchange's lists, page by page. Create a listing, then call {@link #read} or
+ * {@link #submit} once. Balances and positions are read before the definitions, so an asset or instrument that is
+ * defined meanwhile is never missing.
  */
 public final class LedgerListing {
     private static final List<ListKind> DEFINITIONS = List.of(ListKind.CLEARING, ListKind.INSTRUMENTS, ListKind.ASSETS);
@@ -42,38 +43,39 @@ public final class LedgerListing {
     }
 
     /**
-     * {@return a walk through everything that the session may see}
+     * {@return a listing of everything that a session may see}
      *
-     * @param session that asks
+     * @param session the session that will request the pages
      */
     public static LedgerListing ofAll(ExchangeCommands session) {
         return ofAccount(session, ExchangeCommands.NO_ID);
     }
 
     /**
-     * {@return a walk through assets and cleared instruments, and the balances and positions of one account}
+     * {@return a listing of all assets and cleared instruments, and of one account's balances and positions}
      *
-     * @param session   that asks
-     * @param accountId number of the account
+     * @param session   the session that will request the pages
+     * @param accountId the account's id
      */
     public static LedgerListing ofAccount(ExchangeCommands session, int accountId) {
         return new LedgerListing(session, accountId, ListKind.BALANCES, ListKind.POSITIONS);
     }
 
     /**
-     * {@return a walk through assets and cleared instruments only}
+     * {@return a listing of assets and cleared instruments, without balances and positions}
      *
-     * @param session that asks
+     * @param session the session that will request the pages
      */
     public static LedgerListing ofDefinitions(ExchangeCommands session) {
         return new LedgerListing(session, ExchangeCommands.NO_ID);
     }
 
     /**
-     * {@return the result, after it has waited for all pages}
+     * Requests all pages, and blocks until the last has arrived.
      *
-     * @param client whose newest session is that of this walk
-     * @param <E>    what the client throws
+     * @param client a client whose most recently attached session is the session of this listing
+     * @param <E>    the client's exception type
+     * @return the ledger, which is empty if the exchange's rules are too old for clearing
      * @throws E if the exchange rejects a list, or a page times out
      */
     public <E extends Exception> ListedLedger read(BlockingClient<E> client) throws E {
@@ -87,9 +89,11 @@ public final class LedgerListing {
     }
 
     /**
-     * {@return the result, which fails with an {@link IllegalStateException} if a page is rejected or gets no response}
+     * Requests all pages, one after the other, without blocking.
      *
-     * @param requests sends a request on the session of this walk, like {@link RequestClient#submit(LongSupplier)}
+     * @param requests sends a request on the session of this listing, like {@link RequestClient#submit(LongSupplier)}
+     * @return the future ledger, which fails with an {@link IllegalStateException} if a page is rejected or gets no
+     *     response
      */
     public CompletableFuture<ListedLedger> submit(Function<LongSupplier, CompletableFuture<RequestOutcome>> requests) {
         CompletableFuture<ListedLedger> result = new CompletableFuture<>();

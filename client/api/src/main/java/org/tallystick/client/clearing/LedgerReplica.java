@@ -19,28 +19,29 @@ import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.LedgerAccount;
 
 /**
- * Balances, margins and positions from the event stream alone, equal to the exchange's lists between transactions. A
- * {@code MarketReplica} has one, and so has a {@code MarketFeed}. By itself, it takes all events from the first one on.
+ * A ledger that derives balances, margins and positions from the event stream alone. Between transactions, the figures
+ * equal the exchange's. {@link org.tallystick.client.market.MarketFeed#ledger} returns a replica that the feed keeps up
+ * to date. A standalone replica must be given all events, from the first one on.
  *
- * <p>An event costs constant time, and a mark one step for each position. Figures are computed when they are read, in
- * time that grows with the account's positions. One thread at a time.
+ * <p>An event costs constant time, and a mark price one step for each position. Figures are computed on each read, in
+ * time that grows with the account's positions. Not thread-safe.
  */
 public final class LedgerReplica implements LedgerView, EventHandler {
     final LedgerState state = new LedgerState();
     private final LedgerEvents events;
     private LedgerListener[] listeners = {};
 
-    /** An empty ledger. */
+    /** Creates an empty ledger. */
     public LedgerReplica() {
         events = new LedgerEvents(state);
     }
 
     /**
-     * Takes one event. Those that change no money are skipped.
+     * Applies one event, and skips events that do not concern money. Listeners are notified by {@link #onCommit()}.
      *
-     * @param templateId of its message in the schema of events
-     * @param buffer     holding the event
-     * @param offset     of its SBE message header
+     * @param templateId the event's SBE template id
+     * @param buffer     the buffer that holds the event
+     * @param offset     the offset of the event's SBE message header
      */
     public void onEvent(int templateId, DirectBuffer buffer, int offset) {
         events.apply(templateId, buffer, offset);
@@ -52,7 +53,8 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     }
 
     /**
-     * States the engine time of the events that follow. Without it, no anchor ages and no day of a budget ends.
+     * Sets the engine time of the events that follow. Without this call or {@link #onBegin}, prices never become stale
+     * by age, and the day of a liquidation budget never ends.
      *
      * @param timeNs nanoseconds since the epoch
      */
@@ -65,7 +67,7 @@ public final class LedgerReplica implements LedgerView, EventHandler {
         onTime(header.engineTime());
     }
 
-    /** A transaction has ended: the listeners are notified of its changes. */
+    /** Ends a transaction, and notifies the listeners of the changes on the calling thread. */
     public void onCommit() {
         state.publish(listeners);
     }
@@ -76,9 +78,9 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     }
 
     /**
-     * Subscribes a listener to all further changes.
+     * Subscribes a listener to all further changes. A listener that subscribes twice is still called only once.
      *
-     * @param listener takes the changes
+     * @param listener called at the end of each transaction that changes the ledger
      */
     public void subscribe(LedgerListener listener) {
         unsubscribe(listener);
@@ -87,9 +89,9 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     }
 
     /**
-     * Ends a subscription.
+     * Unsubscribes a listener. Does nothing if the listener is not subscribed.
      *
-     * @param listener takes the changes
+     * @param listener the listener to remove
      */
     public void unsubscribe(LedgerListener listener) {
         listeners =
@@ -97,31 +99,36 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     }
 
     /**
-     * {@return false if an event referred to an asset or an instrument whose definition it has missed} That happens
-     * after loading a snapshot that a release without clearing has saved from an exchange with assets, or one without
-     * version 4 or 5 of the rules from an exchange with derivatives under that version. Then read all events again.
+     * {@return false if this ledger has missed definitions, and so must be rebuilt from the first event} That happens
+     * if an event refers to an unknown asset or instrument, or after loading a snapshot from an older release: one
+     * without clearing if the exchange has assets, or one without version 4 or 5 of the rules if the exchange has
+     * derivatives under that version.
      */
     public boolean isComplete() {
         return state.isComplete;
     }
 
-    /** {@return whether the exchange has version 4 of the rules or later, so that its derivatives have {@link Safeguards}} */
+    /** {@return whether the exchange runs version 4 of the rules or later, so derivatives have {@link Safeguards}} */
     public boolean hasSafeguards() {
         return state.hasSafeguards;
     }
 
     /**
-     * {@return whether any collar and price bands of an instrument follow its anchor, and not its trades} Those of a derivative with
-     * an index do, from version 5 of the rules on.
+     * {@return whether any collar and price bands of an instrument follow the {@linkplain Safeguards#anchor anchor}
+     * instead of trades} That is so for a derivative with an index price, from version 5 of the rules on.
      *
-     * @param instrumentId number of the instrument
+     * @param instrumentId the instrument's id
      */
     public boolean anchorsBands(int instrumentId) {
         ReplicaInstrument instrument = state.instruments.get(instrumentId);
         return state.isFair && instrument != null && instrument.index != ReplicaInstrument.ABSENT;
     }
 
-    /** Prepares for the past events in a snapshot of the public feed. A later basis or upgrade must not apply to them. */
+    /**
+     * Forgets the settlement terms and the features of version 5 of the rules and later. A market feed calls this
+     * before loading a snapshot of the public feed, so that a later basis or upgrade does not apply to the snapshot's
+     * past events.
+     */
     public void beforePublicSnapshot() {
         state.isFair = false;
         state.measuresLocks = false;
@@ -131,9 +138,9 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     }
 
     /**
-     * {@return whether the money of an account is frozen, by itself or with its participant}
+     * {@return whether an account's money is frozen, by a freeze of the account or of the whole participant}
      *
-     * @param accountId number of the account
+     * @param accountId the account's id
      */
     public boolean isFrozen(int accountId) {
         return state.frozenAccounts.contains(accountId)
@@ -141,10 +148,11 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     }
 
     /**
-     * {@return whether any account of a participant has a position, or an order that needs margin, in a derivative}
+     * {@return whether any account of a participant has a position, an unsettled amount or an order that needs margin
+     * in a derivative}
      *
-     * @param participantId number of the participant
-     * @param instrumentId  number of the instrument
+     * @param participantId the participant's id
+     * @param instrumentId  the derivative's id
      */
     public boolean isExposed(int participantId, int instrumentId) {
         ReplicaInstrument instrument = state.instruments.get(instrumentId);
@@ -153,54 +161,58 @@ public final class LedgerReplica implements LedgerView, EventHandler {
                         .anyMatch(each -> state.owners.get(each.account.id) == participantId);
     }
 
-    /** {@return whether no event has been about money} */
+    /**
+     * {@return whether this ledger is {@linkplain #isComplete complete} and has no assets or participants' fee rates}
+     */
     public boolean isEmpty() {
         return state.isComplete && state.assets.isEmpty() && state.makerFeesPpm.isEmpty();
     }
 
     /**
-     * Saves everything but the definitions, between transactions.
+     * Writes a snapshot of the whole ledger, except definitions and freezes. Call this between transactions.
      *
-     * @param out takes the bytes for {@link #restore}
-     * @throws IOException where that fails
+     * @param out receives the bytes for {@link #restore}
+     * @throws IOException if writing fails
      */
     public void save(DataOutput out) throws IOException {
         save(out, 0);
     }
 
     /**
-     * Saves what a participant may see: its accounts and rates, and the marks.
+     * Writes a snapshot of what a participant may see: the participant's accounts and fee rates, and the mark prices.
+     * Call this between transactions.
      *
-     * @param out           takes the bytes for {@link #restore}
-     * @param participantId number of the participant; 0 for everything
-     * @throws IOException where that fails
+     * @param out           receives the bytes for {@link #restore}
+     * @param participantId the participant's id; 0 for the whole ledger
+     * @throws IOException if writing fails
      */
     public void save(DataOutput out, int participantId) throws IOException {
         save(out, participantId, Rules.NEWEST.schemaVersion());
     }
 
     /**
-     * Saves the same in the layout that a reader knows.
+     * Writes a snapshot like {@link #save(DataOutput, int)}, in the layout that a possibly older reader knows.
      *
-     * @param out           takes the bytes for {@link #restore}
-     * @param participantId number of the participant; 0 for everything
-     * @param schemaVersion of the reader
-     * @throws IOException where that fails
+     * @param out           receives the bytes for {@link #restore}
+     * @param participantId the participant's id; 0 for the whole ledger
+     * @param schemaVersion the reader's SBE schema version
+     * @throws IOException if writing fails
      */
     public void save(DataOutput out, int participantId, int schemaVersion) throws IOException {
         SavedLedger.write(state, out, participantId, schemaVersion);
     }
 
-    /** {@return whether anybody hears its changes} */
+    /** {@return whether any listener is subscribed} */
     public boolean hasListeners() {
         return listeners.length > 0;
     }
 
     /**
-     * Resumes from the snapshot of another replica. This one must have had that one's
-     * {@linkplain Names#isDefinition definitions}, their {@linkplain Names#isChange changes}, and the freezes.
+     * Loads the snapshot of another replica, and notifies the listeners. This replica must first be given the other's
+     * events for {@linkplain Names#isDefinition definitions}, {@linkplain Names#isChange changes of definitions} and
+     * freezes.
      *
-     * @param saved at the first byte that {@link #save} wrote; it is left behind the last
+     * @param saved positioned at the first byte that {@link #save} wrote; afterwards, just past the last
      */
     public void restore(ByteBuffer saved) {
         SavedLedger.read(state, saved);
@@ -247,10 +259,11 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     }
 
     /**
-     * {@return a cleared instrument with the fee rates of a participant, or null}
+     * {@return a cleared instrument with the fee rates that a participant pays; null if the instrument is unknown or
+     * not cleared}
      *
-     * @param participantId number of the participant
-     * @param instrumentId  number of the instrument
+     * @param participantId the participant's id
+     * @param instrumentId  the instrument's id
      */
     public ClearedInstrument instrumentOf(int participantId, int instrumentId) {
         ReplicaInstrument instrument = state.instruments.get(instrumentId);
@@ -269,7 +282,7 @@ public final class LedgerReplica implements LedgerView, EventHandler {
                 .toList();
     }
 
-    /** {@return the fees, common pools and pools that are not 0} */
+    /** {@return the exchange's own balances that are not 0: fees, common insurance funds, then derivatives' funds} */
     public List<Balance> exchangeBalances() {
         List<Balance> own = new ArrayList<>();
         state.fees.forEachLong(
@@ -312,10 +325,10 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     }
 
     /**
-     * {@return the equity, leverage and margin ratio of an account}
+     * {@return the equity, leverage and margin ratio of an account in one asset} An unknown account has zero amounts.
      *
-     * @param accountId number of the account
-     * @param assetId   number of an asset that the ledger has
+     * @param accountId the account's id
+     * @param assetId   the id of an asset that this ledger must know
      */
     public AccountRisk risk(int accountId, int assetId) {
         ReplicaAccount account = state.accounts.get(accountId);
@@ -323,9 +336,10 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     }
 
     /**
-     * {@return the sum of the long positions that this ledger sees; null where the instrument is not cleared}
+     * {@return a derivative's open interest: the total quantity of the long positions that this ledger sees} The result
+     * is 0 for spot, and null if the instrument is unknown or not cleared.
      *
-     * @param instrumentId number of the instrument
+     * @param instrumentId the instrument's id
      */
     public BigDecimal openInterest(int instrumentId) {
         ReplicaInstrument instrument = state.instruments.get(instrumentId);

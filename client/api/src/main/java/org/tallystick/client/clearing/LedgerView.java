@@ -5,24 +5,25 @@ import java.util.List;
 import org.tallystick.codecs.types.LedgerAccount;
 
 /**
- * Assets, cleared instruments, balances and positions. A {@link LedgerReplica} has them from the events, and a {@link
- * ListedLedger} from the exchange's lists. Records never change, and lists leave out rows of zeros.
+ * Read access to assets, cleared instruments, balances and positions. A {@link LedgerReplica} follows the event stream,
+ * and a {@link ListedLedger} is read once from the exchange's lists. No method asks the exchange. The returned records
+ * never change, and lists omit balances and positions that are all zero.
  */
 public interface LedgerView {
-    /** {@return all assets, by symbol} */
+    /** {@return all assets, sorted by symbol} */
     List<Asset> assets();
 
     /**
-     * {@return the asset with this id, or null}
+     * {@return the asset with this id, or null if there is none}
      *
-     * @param assetId number of the asset
+     * @param assetId the asset's id
      */
     Asset asset(int assetId);
 
     /**
-     * {@return the asset with this symbol, or null}
+     * {@return the asset with this symbol, or null if there is none}
      *
-     * @param symbol as it was defined
+     * @param symbol case-sensitive
      */
     default Asset asset(String symbol) {
         return assets().stream()
@@ -31,20 +32,20 @@ public interface LedgerView {
                 .orElse(null);
     }
 
-    /** {@return all cleared instruments, by symbol} */
+    /** {@return all cleared instruments (those whose trades move money), sorted by symbol} */
     List<ClearedInstrument> instruments();
 
     /**
-     * {@return the cleared instrument with this id, or null}
+     * {@return the cleared instrument with this id; null if the instrument is unknown or not cleared}
      *
-     * @param instrumentId number of the instrument
+     * @param instrumentId the instrument's id
      */
     ClearedInstrument instrument(int instrumentId);
 
     /**
-     * {@return the cleared instrument with this symbol, or null}
+     * {@return the cleared instrument with this symbol; null if the instrument is unknown or not cleared}
      *
-     * @param symbol as it was defined
+     * @param symbol case-sensitive
      */
     default ClearedInstrument instrument(String symbol) {
         return instruments().stream()
@@ -54,30 +55,31 @@ public interface LedgerView {
     }
 
     /**
-     * {@return a cleared instrument with the fee rates of an account, as far as they are known; or null}
+     * {@return a cleared instrument with the fee rates that an account pays; null if the instrument is unknown or not
+     * cleared} A {@link ListedLedger} knows only the rates of the participant that read the lists, and returns those.
      *
-     * @param accountId    number of the account
-     * @param instrumentId number of the instrument
+     * @param accountId    the account's id
+     * @param instrumentId the instrument's id
      */
     default ClearedInstrument instrumentFor(int accountId, int instrumentId) {
         return instrument(instrumentId);
     }
 
-    /** {@return the balances of all accounts by id, and then those of the exchange} */
+    /** {@return the balances of all accounts, sorted by account id, then the exchange's fees and insurance funds} */
     List<Balance> balances();
 
     /**
-     * {@return the balances of an account, by the asset's symbol}
+     * {@return the balances of an account, sorted by asset symbol; empty for an unknown account}
      *
-     * @param accountId number of the account
+     * @param accountId the account's id
      */
     List<Balance> balances(int accountId);
 
     /**
-     * {@return one balance, which has zeros where the account has nothing; null where there is no such asset}
+     * {@return an account's balance in one asset, all zero if the account has none; null if the asset is unknown}
      *
-     * @param accountId number of the account
-     * @param assetId   number of the asset
+     * @param accountId the account's id
+     * @param assetId   the asset's id
      */
     default Balance balance(int accountId, int assetId) {
         Asset asset = asset(assetId);
@@ -89,21 +91,21 @@ public interface LedgerView {
                         .orElseGet(() -> Balance.unheld(LedgerAccount.CASH, accountId, 0, asset, 0));
     }
 
-    /** {@return all positions by account id and symbol, so those of the house first} */
+    /** {@return all positions, sorted by account id and symbol} The liquidation account (id 0) comes first. */
     List<Position> positions();
 
     /**
-     * {@return the positions of an account, or of the house, by symbol}
+     * {@return the positions of an account, sorted by symbol; empty for an unknown account}
      *
-     * @param accountId number of the account
+     * @param accountId the account's id, or 0 for the liquidation account
      */
     List<Position> positions(int accountId);
 
     /**
-     * {@return one position, or null}
+     * {@return an account's position in one derivative, or null if there is none}
      *
-     * @param accountId    number of the account
-     * @param instrumentId number of the instrument
+     * @param accountId    the account's id
+     * @param instrumentId the derivative's id
      */
     default Position position(int accountId, int instrumentId) {
         return positions(accountId).stream()
@@ -113,11 +115,12 @@ public interface LedgerView {
     }
 
     /**
-     * {@return whether a position in a stale derivative locks any of an account's money} {@link #staleLock} has the amount. The
-     * ledgers of this package return false before version 5 of the rules.
+     * {@return whether a position in a derivative with {@linkplain Safeguards#isStale stale prices} locks any of an
+     * account's money in an asset} {@link #staleLock} returns the amount. The ledgers of this package return false
+     * before version 5 of the rules.
      *
-     * @param accountId number of the account
-     * @param assetId   number of the asset
+     * @param accountId the account's id
+     * @param assetId   the asset's id
      */
     default boolean isLocked(int accountId, int assetId) {
         return positions(accountId).stream()
@@ -127,23 +130,24 @@ public interface LedgerView {
     }
 
     /**
-     * {@return whether a lock is as large as the risk, as from version 6 of the rules on} Under version 5, a locked account can
-     * only reduce positions.
+     * {@return whether stale prices lock only the amount at risk, as from version 6 of the rules on} Under version 5
+     * the whole available balance is locked, so the account can only reduce positions.
      */
     default boolean measuresLocks() {
         return false;
     }
 
     /**
-     * {@return how much of an account's available balance its stale positions lock; null if there is no such asset} Payments
-     * and orders that do not reduce a position must leave this amount available. It is 0 without a lock. Where the ledger
-     * {@linkplain #measuresLocks measures locks}, it may exceed the available balance; otherwise it is all that is available.
+     * {@return how much of an account's available balance is locked by positions with stale prices; 0 without a lock,
+     * and null if the asset is unknown} Payments, and orders that do not reduce a position, must leave this amount
+     * available. If {@link #measuresLocks} is true, the amount may exceed the available balance; otherwise a lock takes
+     * all that is available.
      *
-     * <p>The exchange also locks the loss of a future at quotes beyond its band. That depends on the order book, which a ledger
-     * does not have, so it is not included.
+     * <p>The exchange also locks the loss of a future at quotes beyond the band of the mark price. A ledger has no
+     * order book, so the result leaves out that lock.
      *
-     * @param accountId number of the account
-     * @param assetId   number of the asset
+     * @param accountId the account's id
+     * @param assetId   the asset's id
      */
     default BigDecimal staleLock(int accountId, int assetId) {
         Asset asset = asset(assetId);

@@ -9,17 +9,19 @@ import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.Side;
 
 /**
- * The exchange has closed a position, or a part of it, without a trade. Numbers are in the smallest unit of the instrument's
- * decimals, or of its quote asset.
+ * A position, or part of one, that the exchange has closed without a trade: by liquidation, deleveraging or expiry.
+ * Numbers are integers without the decimal point, not ticks and lots: with two price decimals, 1005 means 10.05.
  *
- * @param accountId    whose position it is
- * @param instrumentId of the derivative
- * @param symbol       of the derivative
- * @param cause        {@code CLOSE_OUT} for a liquidation, {@code DELEVERAGING}, or {@code EXPIRY}, also for a delisting
- * @param price        at which it was closed
- * @param change       negative where a long was reduced
- * @param position     what is left, negative for a short
- * @param charge       what the account paid to the insurance fund, before any refund; 0 unless it was liquidated
+ * @param accountId    the position's account
+ * @param instrumentId the derivative's id
+ * @param symbol       the derivative's symbol
+ * @param cause        {@code CLOSE_OUT} for a liquidation, {@code DELEVERAGING}, or {@code EXPIRY}, which includes a
+ *                     delisting
+ * @param price        the closing price, without the decimal point
+ * @param change       the change in quantity, without the decimal point; negative if a long was reduced
+ * @param position     the quantity left, without the decimal point; negative for a short
+ * @param charge       what the account paid to the insurance fund before any refund, in the smallest unit of the quote
+ *                     asset; 0 unless the cause is {@code CLOSE_OUT}
  */
 public record Liquidation(
         int accountId,
@@ -31,10 +33,10 @@ public record Liquidation(
         BigInteger position,
         long charge) {
     /**
-     * {@return a copy of a report}
+     * {@return a copy of a {@code LiquidationReport}}
      *
-     * @param report of a session or a drop copy
-     * @param symbol of its instrument
+     * @param report a report from a session or a drop copy
+     * @param symbol the derivative's symbol
      */
     public static Liquidation of(LiquidationReportDecoder report, String symbol) {
         return new Liquidation(
@@ -51,10 +53,11 @@ public record Liquidation(
     }
 
     /**
-     * {@return a liquidation} Under version 3 of the rules it takes the whole position and all its collateral.
+     * {@return the liquidation that a {@code ClosedOut} event describes} Under version 3 of the rules, a liquidation
+     * takes the whole position and all of the collateral.
      *
-     * @param event  of either version
-     * @param symbol of its instrument
+     * @param event  an event of any schema version
+     * @param symbol the derivative's symbol
      */
     public static Liquidation of(ClosedOutDecoder event, String symbol) {
         boolean isStated = event.actingVersion() >= ClosedOutDecoder.closedSinceVersion();
@@ -77,10 +80,10 @@ public record Liquidation(
     }
 
     /**
-     * {@return a deleveraging}
+     * {@return the deleveraging that a {@code Deleveraged} event describes}
      *
-     * @param event  of the event stream
-     * @param symbol of its instrument
+     * @param event  the event
+     * @param symbol the derivative's symbol
      */
     public static Liquidation of(DeleveragedDecoder event, String symbol) {
         BigInteger before = Position.wide(event, DeleveragedDecoder.positionEncodingOffset())
@@ -99,10 +102,10 @@ public record Liquidation(
     }
 
     /**
-     * {@return an expiry}
+     * {@return the expiry that a {@code PositionExpired} event describes}
      *
-     * @param event  of the event stream
-     * @param symbol of its instrument
+     * @param event  the event
+     * @param symbol the derivative's symbol
      */
     public static Liquidation of(PositionExpiredDecoder event, String symbol) {
         BigInteger before = Position.wide(event, PositionExpiredDecoder.positionEncodingOffset())
@@ -118,17 +121,17 @@ public record Liquidation(
                 0);
     }
 
-    /** {@return whether it ended at the final price of an expiry or a delisting} */
+    /** {@return whether the position ended at the final price of an expiry or a delisting} */
     public boolean isExpiry() {
         return cause == PositionCause.EXPIRY;
     }
 
-    /** {@return whether it was closed against another account's liquidated position, and not for lack of margin} */
+    /** {@return whether the position was reduced to absorb another account's liquidation (auto-deleveraging)} */
     public boolean isDeleveraging() {
         return cause == PositionCause.DELEVERAGING;
     }
 
-    /** {@return the side of the fill that would change the position alike} */
+    /** {@return the side of an equivalent fill: {@code SELL} if a long was reduced, {@code BUY} if a short was} */
     public Side side() {
         return change.signum() > 0 ? Side.BUY : Side.SELL;
     }

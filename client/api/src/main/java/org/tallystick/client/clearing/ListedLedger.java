@@ -18,9 +18,9 @@ import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.entry.ListedPositionDecoder;
 
 /**
- * What the exchange's lists have said of money: {@code ListedLedger.read(client).balances()}. Any key may read it, and
- * sees the accounts that its participant may see. It never changes. A long list takes several transactions, so its rows
- * need not be of one moment. An exchange whose rules are too old for clearing gives an empty one.
+ * An immutable copy of the ledger, read from the exchange's lists: {@code ListedLedger.read(client).balances()}. Any
+ * key may read one, and gets the accounts that the participant may see. A long list is read in several pages, so rows
+ * may reflect different moments. The ledger is empty if the exchange's rules are too old for clearing.
  */
 public final class ListedLedger implements LedgerView {
     private final boolean isSupported;
@@ -101,22 +101,26 @@ public final class ListedLedger implements LedgerView {
     }
 
     /**
-     * {@return everything that the newest session of a client may see}
+     * Reads everything that the client's most recently attached session may see, and blocks until done.
      *
-     * @param client that has attached a session
-     * @param <E>    what the client throws
+     * @param client a client that has attached a session
+     * @param <E>    the client's exception type
+     * @return the ledger
      * @throws E if the exchange rejects a list, or a page times out
      */
     public static <E extends Exception> ListedLedger read(BlockingClient<E> client) throws E {
         return LedgerListing.ofAll(client.session()).read(client);
     }
 
-    /** {@return whether the exchange knows clearing; if not, it needs {@code tally cluster upgrade}} */
+    /**
+     * {@return whether the exchange's rules include clearing; if not, the operator must run {@code tally cluster
+     * upgrade}}
+     */
     public boolean isSupported() {
         return isSupported;
     }
 
-    /** {@return the number of the newest event when the last page was made} */
+    /** {@return the sequence number of the exchange's newest event when the last page was read; 0 without any page} */
     public long eventSeq() {
         return eventSeq;
     }

@@ -6,7 +6,7 @@ import org.tallystick.client.RequestOutcome;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.RejectReason;
 
-/** The exchange has rejected a money command, and has booked nothing. */
+/** Thrown if the exchange has rejected a money command. Nothing was booked. */
 public final class MoneyRefusedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -17,11 +17,11 @@ public final class MoneyRefusedException extends RuntimeException {
     private final BigDecimal most;
 
     /**
-     * Puts a response into words.
+     * Creates an exception whose message explains a rejection.
      *
-     * @param what    was asked, such as "the withdrawal of 50 USD"
-     * @param outcome that is {@code REFUSED}
-     * @param asset   of the command's amount; null without one
+     * @param what    the command in words, such as "the withdrawal of 50 USD"
+     * @param outcome the command's outcome, with the status {@code REFUSED}
+     * @param asset   the asset of the command's amount; null if the command has no amount
      */
     public MoneyRefusedException(String what, RequestOutcome outcome, Asset asset) {
         this(what, outcome, asset, null);
@@ -79,12 +79,12 @@ public final class MoneyRefusedException extends RuntimeException {
         return "; the limit is " + value.toPlainString();
     }
 
-    /** {@return why it was refused} */
+    /** {@return why the exchange rejected the command} */
     public RejectReason reason() {
         return reason;
     }
 
-    /** {@return the greatest amount that would have passed; null where the amount was not the cause} */
+    /** {@return the largest amount that the exchange would have accepted; null if the rejection states none} */
     public BigDecimal most() {
         return most;
     }

@@ -5,22 +5,25 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 
 /**
- * What a new order would need, by the exchange's own funds check. Trading blocks, risk limits and capacity limits are
- * not checked. A {@link ListedLedger} has only the sums of an account's orders. Where their limits or flags decide
- * whether an order may reduce a position, it lets the order pass; a {@link LedgerReplica} knows them. Neither knows the
- * money that {@linkplain LedgerView#staleLock quotes beyond the band of a future} lock, so the exchange may reject with {@code
- * STALE_PRICE} an order that passes here.
+ * The money that a new order would need, computed locally by the rules of the exchange's funds check. Trading blocks,
+ * risk limits and capacity limits are not checked.
  *
- * @param quantity  of the order; that of a reduce-only order is cut to the position
- * @param quote     the asset of value and fees
- * @param value     of the quantity at the price
- * @param takerFee  if it takes everything in one trade at that price
- * @param makerFee  if it is taken in one trade; negative for the most that a rebate can be
- * @param asset     of the next two figures: the base asset for a spot sell, else the quote asset
- * @param needed    what goes on hold, or what the margin rises by
- * @param available the account's available money with the order resting; it may be negative
- * @param reason    {@code NONE} if it would pass; else {@code INSUFFICIENT_FUNDS}, {@code NOT_REDUCING}, {@code
- *                  NO_REFERENCE_PRICE}, {@code STALE_PRICE}, {@code EXPIRED} or {@code UNSUPPORTED}
+ * <p>The exchange may still reject an order that passes here. A {@link ListedLedger} has only the sums of an account's
+ * orders, and passes a reducing order if the other orders' limit prices or flags would decide; a {@link LedgerReplica}
+ * knows those. Neither knows the money that {@linkplain LedgerView#staleLock quotes beyond the band of a future} lock
+ * ({@code STALE_PRICE}).
+ *
+ * @param quantity  the order's quantity; for a reduce-only order, capped at the position
+ * @param quote     the asset of the value and the fees
+ * @param value     the value of the quantity at the order's price
+ * @param takerFee  the fee if the order fills as a taker, in one trade at that price
+ * @param makerFee  the fee if the order fills as a maker, in one trade; if negative, the largest possible rebate
+ * @param asset     the asset of {@code needed} and {@code available}: the base asset for a spot sell, otherwise the
+ *                  quote asset
+ * @param needed    the amount that goes on hold (spot), or by which the margin rises (derivative)
+ * @param available the account's available balance with the order resting; may be negative
+ * @param reason    {@code NONE} if the order would pass; otherwise {@code INSUFFICIENT_FUNDS}, {@code NOT_REDUCING},
+ *                  {@code NO_REFERENCE_PRICE}, {@code STALE_PRICE}, {@code EXPIRED} or {@code UNSUPPORTED}
  */
 public record OrderCost(
         BigDecimal quantity,
@@ -33,16 +36,16 @@ public record OrderCost(
         BigDecimal available,
         RejectReason reason) {
     /**
-     * {@return the cost of an order; null where the instrument is not cleared}
+     * {@return the cost of a new order; null if the instrument is unknown or not cleared} Nothing is sent.
      *
-     * @param ledger       that has the account
-     * @param accountId    the account
-     * @param instrumentId the instrument
+     * @param ledger       a ledger that has the account's balances and positions
+     * @param accountId    the account that would enter the order
+     * @param instrumentId the order's instrument
      * @param side         buy or sell
-     * @param quantity     positive, and on the lot
-     * @param price        its limit; for a market order without protection, the best opposite price
-     * @param isReduceOnly whether it has that flag
-     * @throws IllegalArgumentException where quantity or price are not positive, or off their step
+     * @param quantity     a positive multiple of the lot size
+     * @param price        the limit price; for a market order without a protection price, the best opposite price
+     * @param isReduceOnly whether the order is reduce-only
+     * @throws IllegalArgumentException if the quantity or price is not a positive multiple of the lot or tick size
      */
     public static OrderCost of(
             LedgerView ledger,
@@ -64,12 +67,12 @@ public record OrderCost(
                 .of(instrument.lots(quantity), isReduceOnly);
     }
 
-    /** {@return whether the exchange would find enough money for it now} */
+    /** {@return whether the order would pass the funds check; if not, {@link #reason} says why} */
     public boolean passes() {
         return reason == RejectReason.NONE;
     }
 
-    /** {@return how much of the {@link #asset} is missing; 0 unless the reason is {@code INSUFFICIENT_FUNDS}} */
+    /** {@return how much of the {@link #asset} the account lacks; 0 unless the reason is {@code INSUFFICIENT_FUNDS}} */
     public BigDecimal shortfall() {
         return reason == RejectReason.INSUFFICIENT_FUNDS ? available.negate() : asset.amount(0);
     }

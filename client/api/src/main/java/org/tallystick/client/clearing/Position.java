@@ -8,24 +8,27 @@ import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.entry.ListedPositionDecoder;
 
 /**
- * What an account, or the liquidation account, has in a derivative. The quantity is 0 where it has only counted orders
- * or an unsettled amount. Money is in the quote asset.
+ * An account's position in a derivative, valued at the mark price. Prices and quantities are exact decimals, not ticks
+ * and lots, and money is in the quote asset. The quantity is 0 if the account has only orders or an unsettled amount.
+ * <i>Counted</i> orders are the open orders that need margin; untriggered stops, for example, do not count.
  *
- * @param accountId        {@link Contract#HOUSE} for the liquidation account, which has no margin
- * @param instrumentId     of the derivative
- * @param symbol           of the derivative
- * @param asset            its quote asset
- * @param quantity         negative for a short
- * @param mark             at which the figures are
- * @param cost             the signed value at which it was opened
- * @param unrealised       the value at the mark less the cost; runs have paid all of it but the unsettled part
+ * @param accountId        the account, or {@link Contract#HOUSE} for the liquidation account, which has no margin
+ * @param instrumentId     the derivative's id
+ * @param symbol           the derivative's symbol
+ * @param asset            the derivative's quote asset
+ * @param quantity         positive for a long, negative for a short
+ * @param mark             the mark price at which all figures are computed
+ * @param cost             the value of the quantity at the entry prices, negative for a short
+ * @param unrealised       the unrealised profit: the value at the mark price less the cost. Settlement cycles have
+ *                         already paid all but the unsettled part
  * @param unsettled        what the next settlement cycle would pay at this mark price, negative for a loss
- * @param initial          the initial margin, with the counted orders
+ * @param initial          the initial margin of the position and the counted orders
  * @param maintenance      the maintenance margin
- * @param orderLoss        what the counted orders would lose against the mark
- * @param openBuys         the open quantity of the counted buys
- * @param openSells        likewise of the sells
- * @param liquidationPrice the nearest mark that would close it out; null where there is none
+ * @param orderLoss        what the counted orders would lose against the mark price if filled at their limits
+ * @param openBuys         the open quantity of the counted buy orders
+ * @param openSells        the open quantity of the counted sell orders
+ * @param liquidationPrice the highest mark price that would liquidate a long, or the lowest for a short; null if there
+ *                         is none
  */
 public record Position(
         int accountId,
@@ -47,10 +50,10 @@ public record Position(
             Comparator.comparingInt(Position::accountId).thenComparing(Position::symbol);
 
     /**
-     * {@return a copy of an entry of the list {@code POSITIONS}, whose instrument the caller has looked up}
+     * {@return a copy of an entry of the exchange's list {@code POSITIONS}}
      *
-     * @param listed     the report
-     * @param instrument that it names
+     * @param listed     the list entry
+     * @param instrument the derivative that the entry names
      */
     public static Position of(ListedPositionDecoder listed, ClearedInstrument instrument) {
         Asset asset = instrument.quote();
@@ -76,12 +79,12 @@ public record Position(
         return new ExactNumber().read(message.buffer(), message.offset() + fieldOffset);
     }
 
-    /** {@return whether it is the position of the house} */
+    /** {@return whether this position belongs to the exchange's liquidation account (the house)} */
     public boolean isHouse() {
         return accountId == Contract.HOUSE;
     }
 
-    /** {@return whether it has a quantity or an unsettled amount, and not only orders} */
+    /** {@return whether this position has a quantity or an unsettled amount, and not only orders} */
     public boolean isOpen() {
         return quantity.signum() != 0 || unsettled.signum() != 0;
     }

@@ -5,8 +5,8 @@ import java.util.List;
 import org.tallystick.codecs.clearing.ExactNumber;
 
 /**
- * A position in a derivative as it would be after further fills, with their fees. It never changes its ledger, and is valid
- * until that takes its next event.
+ * A what-if calculation: an account's position in a derivative as it would be after further fills and fees. A
+ * projection never changes the ledger, and is valid only until the ledger applies the next event. Not thread-safe.
  */
 public final class ProjectedPosition {
     private final ClearedInstrument instrument;
@@ -18,13 +18,13 @@ public final class ProjectedPosition {
     private final ExactNumber keptByOthers = new ExactNumber();
 
     /**
-     * Begins with what the account has now.
+     * Creates a projection that starts from the account's current cash, positions and orders.
      *
-     * @param ledger       that has the account
-     * @param accountId    the account
-     * @param instrumentId the derivative
-     * @param mark         the mark price at the time of the fills
-     * @throws IllegalArgumentException if the instrument is not a derivative, or the price is off its tick
+     * @param ledger       the ledger that has the account
+     * @param accountId    the account's id
+     * @param instrumentId the derivative's id
+     * @param mark         the mark price to assume at the time of the fills
+     * @throws IllegalArgumentException if the instrument is not a derivative, or the price is off the tick
      */
     public ProjectedPosition(LedgerReplica ledger, int accountId, int instrumentId, BigDecimal mark) {
         instrument = ledger.instrumentFor(accountId, instrumentId);
@@ -63,11 +63,12 @@ public final class ProjectedPosition {
     }
 
     /**
-     * Adds one trade. Each has its own fee, which is rounded separately.
+     * Adds a hypothetical fill, and books the fee. The fee is rounded for each fill, and capped at what the account can
+     * pay.
      *
-     * @param lots   negative for a sale
-     * @param ticks  its price
-     * @param feePpm the rate that the account pays; negative for a rebate
+     * @param lots   the quantity in {@linkplain ClearedInstrument#lots lots}, negative for a sale
+     * @param ticks  the price in {@linkplain ClearedInstrument#ticks ticks}
+     * @param feePpm the account's fee rate in parts per million; negative for a rebate
      */
     public void fill(long lots, long ticks, int feePpm) {
         ExactNumber value = instrument.contract().value(new ExactNumber().set(lots), ticks);
@@ -84,18 +85,22 @@ public final class ProjectedPosition {
         ReplicaAccount.put(account.amounts, assetId, cash.saturated());
     }
 
-    /** {@return the quantity, negative for a short} */
+    /** {@return the projected position as a decimal quantity, negative for a short} */
     public BigDecimal quantity() {
         return position.instrument.quantity(position.lots);
     }
 
-    /** {@return the nearest mark price that would liquidate it; null where there is none} */
+    /**
+     * {@return the highest mark price that would liquidate a projected long, or the lowest for a short; null if none}
+     */
     public BigDecimal liquidationPrice() {
         List<Position> found = account.positions(position::equals, hasSafeguards);
         return found.isEmpty() ? null : found.get(0).liquidationPrice();
     }
 
-    /** {@return the figures of the whole account in the derivative's asset} */
+    /**
+     * {@return the projected equity, leverage and margin ratio of the whole account in the derivative's quote asset}
+     */
     public AccountRisk risk() {
         return account.risk(instrument.quote());
     }

@@ -9,17 +9,19 @@ import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.OutsidePrice;
 
 /**
- * What protects a derivative under version 4 of the rules, as it stands at one moment.
+ * A snapshot of a derivative's safeguards: the check for stale prices, the price guard against jumps, and the
+ * liquidation budget. Safeguards exist from version 4 of the rules on.
  *
- * @param anchor        the latest index, with any basis, or given mark; null before the first
- * @param anchorTimeNs  its engine time; {@link Long#MIN_VALUE} without one
- * @param maxPriceAgeMs age above which the anchor is stale; {@link ClearingTerms#ABSENT} for no check
- * @param maxJump       the price guard, in percent of the anchor; null without one
- * @param heldPrice     what the guard rejected last, until another price is accepted; else null
- * @param heldKind      whether that was an index, a mark or a final price; else null
- * @param budget        what the insurance fund may spend on liquidation orders in a UTC day, in the quote asset
- * @param spentToday    of that budget; 0 in a feed without the role {@code view}
- * @param isStale       whether only orders that reduce a position are accepted
+ * @param anchor        the latest index price, with any basis, or operator's mark price; null before the first
+ * @param anchorTimeNs  the anchor's engine time, in nanoseconds since the epoch; {@link Long#MIN_VALUE} if absent
+ * @param maxPriceAgeMs the age above which the anchor is stale; {@link ClearingTerms#ABSENT} for no check
+ * @param maxJump       the largest jump that the price guard accepts, in percent of the anchor; null without a guard
+ * @param heldPrice     the price that the guard rejected last, until another price is accepted; otherwise null
+ * @param heldKind      whether the held price is an index, mark or final price; null without a held price
+ * @param budget        what the insurance funds may spend on liquidation orders in a UTC day, in the quote asset
+ * @param spentToday    the part of the budget that is spent; 0 in a market feed whose key lacks the role {@code view}
+ * @param isStale       whether the anchor is too old or a price is held; only orders that reduce a position are
+ *                      accepted then
  */
 public record Safeguards(
         BigDecimal anchor,
@@ -31,7 +33,10 @@ public record Safeguards(
         BigDecimal budget,
         BigDecimal spentToday,
         boolean isStale) {
-    /** Of spot, and of every instrument under version 3 of the rules. Only here are budget and spending null. */
+    /**
+     * The value for spot, and for every instrument under version 3 of the rules. Only here are {@link #budget} and
+     * {@link #spentToday} null.
+     */
     public static final Safeguards NONE =
             new Safeguards(null, Long.MIN_VALUE, ClearingTerms.ABSENT, null, null, null, null, null, false);
 
@@ -65,15 +70,16 @@ public record Safeguards(
                 && timeNs - anchorTimeNs > TimeUnit.MILLISECONDS.toNanos(maxPriceAgeMs);
     }
 
-    /** {@return false for {@link #NONE}} */
+    /** {@return whether the instrument has safeguards; false for {@link #NONE}} */
     public boolean isInForce() {
         return budget != null;
     }
 
     /**
-     * {@return whether prices are stale at a time, unless another comes first} No event says that an anchor has become too old.
+     * {@return whether a price is held, or the anchor will be too old at a given time unless a new price comes first}
+     * No event reports that an anchor has become too old.
      *
-     * @param timeNs engine time
+     * @param timeNs an engine time, in nanoseconds since the epoch
      */
     public boolean isStaleAt(long timeNs) {
         return heldPrice != null || isTooOld(anchorTimeNs, maxPriceAgeMs, timeNs);

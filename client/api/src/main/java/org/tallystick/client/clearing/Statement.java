@@ -12,8 +12,10 @@ import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
 
 /**
- * Makes an account's statement from the event stream: {@code exchange.events(new Statement(7, System.out::println))}. It
- * keeps no entry.
+ * An event handler that turns the event stream into an account's statement, with one {@link StatementEntry} for each
+ * change of cash: {@code exchange.events(new Statement(7, System.out::println))}. Entries are passed on as the events
+ * are read, on the reading thread, and are not stored. A transfer in an unknown asset causes an
+ * {@link EventStreamException}.
  */
 public final class Statement implements EventHandler {
     private final int accountId;
@@ -24,21 +26,21 @@ public final class Statement implements EventHandler {
     private long timeNs;
 
     /**
-     * A statement from the first event on.
+     * Creates a statement for a stream that is read from the first event.
      *
-     * @param accountId number of the account
-     * @param entries   takes them, oldest first
+     * @param accountId the account to report on
+     * @param entries   receives the entries, oldest first
      */
     public Statement(int accountId, Consumer<StatementEntry> entries) {
         this(accountId, List.of(), entries);
     }
 
     /**
-     * A statement from a later event on.
+     * Creates a statement for a stream that is read from a later event than the first.
      *
-     * @param accountId number of the account
-     * @param known     the assets that were defined before that event
-     * @param entries   takes them, oldest first
+     * @param accountId the account to report on
+     * @param known     the assets that were defined before that event, as from {@link LedgerView#assets}
+     * @param entries   receives the entries, oldest first
      */
     public Statement(int accountId, List<Asset> known, Consumer<StatementEntry> entries) {
         this.accountId = accountId;

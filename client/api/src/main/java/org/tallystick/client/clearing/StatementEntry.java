@@ -8,20 +8,20 @@ import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.TransferKind;
 
 /**
- * One change of an account's cash. The amounts of all entries of an account and an asset add up to its cash. An entry
- * never names the other side of a trade.
+ * One change of an account's cash. The amounts of all entries of an account in an asset add up to the account's cash.
+ * An entry never names the other side of a trade.
  *
- * @param seq            the number of its event
- * @param timeNs         the engine time
- * @param accountId      the account
- * @param asset          of the amounts
+ * @param seq            the sequence number of the event that booked the change
+ * @param timeNs         the engine time of the change, in nanoseconds since the epoch
+ * @param accountId      the account whose cash changed
+ * @param asset          the asset of both amounts
  * @param kind           why the money moved
- * @param amount         negative where the cash fell
- * @param cash           afterwards, without the hold
- * @param instrumentId   of the order, the trade or the settlement cycle; else 0
- * @param causeId        the order of a hold, the trade of a payment or fee, or a command's reference; else
- *                       {@link Long#MIN_VALUE}
- * @param otherAccountId of a {@code TRANSFER} within the participant; else 0
+ * @param amount         the change, negative if the cash fell
+ * @param cash           the cash after the change, without the amount on hold
+ * @param instrumentId   the instrument of the order, trade or settlement cycle; otherwise 0
+ * @param causeId        the order id of a hold or release, the trade id of a payment, fee, rebate or bust, or a
+ *                       command's reference; otherwise {@link Long#MIN_VALUE}
+ * @param otherAccountId the participant's other account in a {@code TRANSFER}; otherwise 0
  */
 public record StatementEntry(
         long seq,
@@ -35,12 +35,13 @@ public record StatementEntry(
         long causeId,
         int otherAccountId) {
     /**
-     * {@return the entries of a transfer: none, one, or the payer's and then the receiver's}
+     * {@return an entry for each side of a transfer that is an account's cash, the payer's first} The list is empty if
+     * neither side is.
      *
      * @param transfer the event
-     * @param asset    that it names
-     * @param seq      its number
-     * @param timeNs   its engine time
+     * @param asset    the asset that the event names
+     * @param seq      the event's sequence number
+     * @param timeNs   the event's engine time, in nanoseconds since the epoch
      */
     public static List<StatementEntry> of(TransferBookedDecoder transfer, Asset asset, long seq, long timeNs) {
         List<StatementEntry> entries = new ArrayList<>();
@@ -76,7 +77,7 @@ public record StatementEntry(
         return entries;
     }
 
-    /** {@return whether the money only went on hold or came back, which leaves the balance as it is} */
+    /** {@return whether the money only went on hold or was released, which does not change the account's balance} */
     public boolean isHold() {
         return kind == TransferKind.HOLD || kind == TransferKind.RELEASE;
     }

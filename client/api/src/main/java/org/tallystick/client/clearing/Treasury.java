@@ -16,8 +16,8 @@ import org.tallystick.codecs.types.PayoutSource;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * The operator's commands about money, by symbol and with decimal numbers. Each waits for its response. They need a key
- * with the role {@code money}; defining an asset needs {@code market}.
+ * Sends the operator's money commands, taking symbols and decimal numbers. Each call blocks until the exchange
+ * responds. The client's key needs the role {@code money}, unless a method names another. Not thread-safe.
  *
  * <pre>{@code
  * Treasury<IOException> money = new Treasury<>(client);
@@ -25,13 +25,17 @@ import org.tallystick.codecs.types.RejectReason;
  * money.mark("ABC-PERP", new BigDecimal("10.05"));
  * }</pre>
  *
- * <p>A rejection is a {@link MoneyRefusedException}. An unknown symbol, or a number that would have to be rounded, is
- * an {@link IllegalArgumentException}. In both cases nothing was booked.
+ * <p>A rejection throws a {@link MoneyRefusedException}. An unknown symbol, or a number that would have to be rounded,
+ * throws an {@link IllegalArgumentException}. In both cases nothing was booked.
  *
- * @param <E> what the client throws where the outcome is not known; repeat the command with the same reference then
+ * <p>A payment's <i>reference</i> is an idempotency key: the exchange books each reference of a participant once.
+ * Number your payments consecutively. A repeat within 24 hours normally returns false. A later one is rejected with
+ * {@code REFERENCE_TOO_OLD}, or booked again under version 3 of the rules.
+ *
+ * @param <E> what the client throws if the outcome is unknown; repeat a payment with the same reference then
  */
 public final class Treasury<E extends Exception> {
-    /** A command without a reference takes effect each time that it is given. */
+    /** Stands for no reference: the payment is booked each time that it is sent, so a retry may pay twice. */
     public static final long NO_REFERENCE = OperatorCommand.ABSENT;
 
     private static final String INSTRUMENT = "instrumentId";
@@ -46,30 +50,32 @@ public final class Treasury<E extends Exception> {
     private long revision;
 
     /**
-     * Sends on the newest session of a client.
+     * Creates a treasury that sends on the client's most recently attached session.
      *
-     * @param client that has attached a session
+     * @param client a client that has attached a session
      */
     public Treasury(BlockingClient<E> client) {
         this.client = client;
     }
 
     /**
-     * {@return all balances and positions that the session may see now}
+     * Reads all assets, cleared instruments, balances and positions that the session may see. Any key may call this.
      *
-     * @throws E where a list does not come
+     * @return an immutable copy of the ledger
+     * @throws E if the exchange rejects a list, or a page times out
      */
     public ListedLedger ledger() throws E {
         return ListedLedger.read(client);
     }
 
     /**
-     * Defines an asset, with the highest free id. One that exists with these decimals stays as it is.
+     * Defines an asset with the highest free id, unless the asset exists with these decimals. Needs the role
+     * {@code market}.
      *
-     * @param symbol   that no instrument has
-     * @param decimals of its smallest unit, 0 to 18
-     * @return the asset
-     * @throws E where the outcome is not known
+     * @param symbol   a symbol that no instrument has
+     * @param decimals the decimal places of an amount, 0 to 18
+     * @return the new or existing asset
+     * @throws E if the outcome is unknown
      */
     public Asset defineAsset(String symbol, int decimals) throws E {
         Asset known = definitionsWith(symbol).asset(symbol);
@@ -83,14 +89,14 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
-     * Books money from outside into an account.
+     * Credits an account with money from outside the exchange.
      *
-     * @param asset     its symbol
-     * @param accountId that receives
-     * @param amount    positive
-     * @param reference makes it safe to repeat (under version 3 of the rules, for 24 hours); or {@link #NO_REFERENCE}
-     * @return false where this reference was booked before
-     * @throws E where the outcome is not known
+     * @param asset     the asset's symbol
+     * @param accountId the receiving account
+     * @param amount    a positive decimal amount
+     * @param reference an {@linkplain Treasury idempotency key} that makes a retry safe, or {@link #NO_REFERENCE}
+     * @return true if booked now, false if this reference was booked before
+     * @throws E if the outcome is unknown
      */
     public boolean deposit(String asset, int accountId, BigDecimal amount, long reference) throws E {
         return move(
@@ -98,14 +104,14 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
-     * Books available money of an account to outside.
+     * Debits an account with money that leaves the exchange.
      *
-     * @param asset     its symbol
-     * @param accountId that pays
-     * @param amount    positive
-     * @param reference makes it safe to repeat (under version 3 of the rules, for 24 hours); or {@link #NO_REFERENCE}
-     * @return false where this reference was booked before
-     * @throws E where the outcome is not known
+     * @param asset     the asset's symbol
+     * @param accountId the paying account
+     * @param amount    a positive decimal amount, at most the available balance
+     * @param reference an {@linkplain Treasury idempotency key} that makes a retry safe, or {@link #NO_REFERENCE}
+     * @return true if booked now, false if this reference was booked before
+     * @throws E if the outcome is unknown
      */
     public boolean withdraw(String asset, int accountId, BigDecimal amount, long reference) throws E {
         return move(
@@ -117,15 +123,15 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
-     * Moves available money between two accounts of one participant, which may also ask for it with the role {@code trade}.
+     * Moves money between two accounts of one participant. The participant may also do so with the role {@code trade}.
      *
-     * @param asset         its symbol
-     * @param fromAccountId that pays
-     * @param toAccountId   that receives
-     * @param amount        positive
-     * @param reference     makes it safe to repeat (under version 3 of the rules, for 24 hours); or {@link #NO_REFERENCE}
-     * @return false where this reference was booked before
-     * @throws E where the outcome is not known
+     * @param asset         the asset's symbol
+     * @param fromAccountId the paying account
+     * @param toAccountId   the receiving account
+     * @param amount        a positive decimal amount, at most the payer's available balance
+     * @param reference     an {@linkplain Treasury idempotency key} that makes a retry safe, or {@link #NO_REFERENCE}
+     * @return true if booked now, false if this reference was booked before
+     * @throws E if the outcome is unknown
      */
     public boolean transfer(String asset, int fromAccountId, int toAccountId, BigDecimal amount, long reference)
             throws E {
@@ -135,27 +141,27 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
-     * Books money from outside into an insurance fund (pool).
+     * Credits an insurance fund (pool) with money from outside the exchange.
      *
-     * @param symbol    of a derivative for its own fund, or of an asset for the common fund
-     * @param amount    positive
-     * @param reference makes it safe to repeat (under version 3 of the rules, for 24 hours); or {@link #NO_REFERENCE}
-     * @return false where this reference was booked before
-     * @throws E where the outcome is not known
+     * @param symbol    a derivative's symbol for that derivative's fund, or an asset's symbol for the common fund
+     * @param amount    a positive decimal amount, in the asset or the derivative's quote asset
+     * @param reference an {@linkplain Treasury idempotency key} that makes a retry safe, or {@link #NO_REFERENCE}
+     * @return true if booked now, false if this reference was booked before
+     * @throws E if the outcome is unknown
      */
     public boolean insure(String symbol, BigDecimal amount, long reference) throws E {
         return moveOwn("insurance", OperatorCommand.of("InsuranceRequest"), symbol, amount, reference);
     }
 
     /**
-     * Pays out fees, or money of an insurance fund (pool).
+     * Pays collected fees, or money of an insurance fund (pool), out of the exchange.
      *
-     * @param source    the fees or a fund
-     * @param symbol    of an asset for its fees or its common fund, or of a derivative for its own fund
-     * @param amount    positive
-     * @param reference makes it safe to repeat (under version 3 of the rules, for 24 hours); or {@link #NO_REFERENCE}
-     * @return false where this reference was booked before
-     * @throws E where the outcome is not known
+     * @param source    {@code FEES}, or {@code POOL} for an insurance fund
+     * @param symbol    an asset's symbol for the fees or the common fund, or a derivative's for that derivative's fund
+     * @param amount    a positive decimal amount, in the asset or the derivative's quote asset
+     * @param reference an {@linkplain Treasury idempotency key} that makes a retry safe, or {@link #NO_REFERENCE}
+     * @return true if booked now, false if this reference was booked before
+     * @throws E if the outcome is unknown
      */
     public boolean payout(PayoutSource source, String symbol, BigDecimal amount, long reference) throws E {
         return moveOwn(
@@ -163,35 +169,37 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
-     * Sets a mark price, which starts a settlement cycle.
+     * Sets a derivative's mark price, which starts a settlement cycle and so can liquidate positions.
      *
-     * @param derivative its symbol
-     * @param price      null lets the exchange compute it from the book and the last trade
-     * @throws E where the outcome is not known
+     * @param derivative the derivative's symbol
+     * @param price      a positive multiple of the tick size; null lets the exchange compute the price from the book
+     *                   and the last trade, which needs continuous trading and an earlier mark price
+     * @throws E if the outcome is unknown
      */
     public void mark(String derivative, BigDecimal price) throws E {
         price("mark", "MarkRequest", derivative, price);
     }
 
     /**
-     * Sets an index price. A future takes one under version 4 of the rules.
+     * Sets a derivative's index price. The derivative must have a mark price, and a future needs version 4 of the
+     * rules.
      *
-     * @param derivative its symbol
-     * @param price      on the tick
-     * @throws E where the outcome is not known
+     * @param derivative the derivative's symbol
+     * @param price      a positive multiple of the tick size
+     * @throws E if the outcome is unknown
      */
     public void index(String derivative, BigDecimal price) throws E {
         price("index", "IndexRequest", derivative, price);
     }
 
     /**
-     * Replaces margin tiers, liquidation range (house range) and price age. A settlement cycle follows, so higher
-     * margins can liquidate at once. This command and the next three need version 4 of the rules.
+     * Replaces a derivative's margin tiers, liquidation range (house range) and maximum price age. If there is a mark
+     * price, a settlement cycle follows, so higher margins can liquidate at once. Needs version 4 of the rules.
      *
-     * @param derivative its symbol
-     * @param terms      what they leave out takes its default; {@link ClearedInstrument#marginTerms} has the present
-     *                   ones
-     * @throws E where the outcome is not known
+     * @param derivative the derivative's symbol
+     * @param terms      the new terms; an absent one takes the default. {@link ClearedInstrument#marginTerms} returns
+     *                   the current terms
+     * @throws E if the outcome is unknown
      */
     public void marginTerms(String derivative, MarginTerms terms) throws E {
         int instrumentId = instrument(derivative).id();
@@ -202,11 +210,12 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
-     * Sets what the insurance fund may spend on liquidation orders in one UTC day.
+     * Sets what the insurance funds may spend on a derivative's liquidation orders in one UTC day. Needs version 4 of
+     * the rules.
      *
-     * @param derivative its symbol
-     * @param amount     0 or more, in its quote asset
-     * @throws E where the outcome is not known
+     * @param derivative the derivative's symbol
+     * @param amount     a decimal amount of the quote asset, 0 or more
+     * @throws E if the outcome is unknown
      */
     public void budget(String derivative, BigDecimal amount) throws E {
         ClearedInstrument instrument = instrument(derivative);
@@ -219,12 +228,14 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
-     * Sets how far an index, a given mark or a final price may jump. A greater
-     * jump is rejected ({@code PRICE_JUMP}) and held.
+     * Sets how far an index price, an operator's mark price or a final price may jump. A greater jump is rejected
+     * ({@code PRICE_JUMP}), and the price is held for {@link #confirmPrice}. Needs version 4 of the rules, and the role
+     * {@code market} or {@code money}.
      *
-     * @param derivative its symbol
-     * @param percent    of the price before, 0.0001 to 100; null removes the guard
-     * @throws E where the outcome is not known
+     * @param derivative the derivative's symbol
+     * @param percent    the largest jump in percent of the {@linkplain Safeguards#anchor last accepted price}, 0.0001
+     *                   to 100; null removes the guard
+     * @throws E if the outcome is unknown
      */
     public void priceGuard(String derivative, BigDecimal percent) throws E {
         long digits =
@@ -236,22 +247,24 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
-     * Applies the index, mark or final price that the price guard holds.
+     * Confirms and applies the index, mark or final price that the {@linkplain #priceGuard price guard} holds. Needs
+     * version 4 of the rules.
      *
-     * @param derivative its symbol
-     * @param price      the held price, or one within the guard's rate of it
-     * @throws E where the outcome is not known
+     * @param derivative the derivative's symbol
+     * @param price      the price to apply: the held price, or one within the guard's percentage of the held price
+     * @throws E if the outcome is unknown
      */
     public void confirmPrice(String derivative, BigDecimal price) throws E {
         price("price confirmation", "PriceConfirmationRequest", derivative, price);
     }
 
     /**
-     * Sets what a liquidated account pays beyond the cost of closing. Like funding terms and a basis, it needs version 5 of the rules.
+     * Sets the fee that a liquidated account pays beyond the cost of closing. Needs version 5 of the rules.
      *
-     * @param derivative its symbol
-     * @param feePpm     of the liquidated value, up to the liquidation range; {@link ClearingTerms#ABSENT} for the default
-     * @throws E where the outcome is not known
+     * @param derivative the derivative's symbol
+     * @param feePpm     parts per million of the liquidated value, from 0 to the rate of the liquidation range;
+     *                   {@link ClearingTerms#ABSENT} for the default of 0.5%
+     * @throws E if the outcome is unknown
      */
     public void liquidationFee(String derivative, int feePpm) throws E {
         askAbout(
@@ -261,12 +274,13 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
-     * Sets a funding period and schedule. Each time is at least a second, and at most 2^31 - 1 whole milliseconds.
+     * Sets a perpetual's funding period and schedule. Each duration is a whole number of milliseconds, from a second to
+     * 2^31 - 1 milliseconds. Needs version 5 of the rules.
      *
-     * @param perpetual its symbol
-     * @param period    in which the whole premium is paid; null leaves it
-     * @param interval  at which the exchange pays by itself; zero ends the schedule, and null leaves it
-     * @throws E where the outcome is not known
+     * @param perpetual the perpetual's symbol
+     * @param period    the time over which the whole premium (mark less index) is paid; null keeps the current period
+     * @param interval  the time between automatic funding payments; zero ends the schedule, and null keeps it
+     * @throws E if the outcome is unknown
      */
     public void fundingTerms(String perpetual, Duration period, Duration interval) throws E {
         askAbout(
@@ -278,23 +292,24 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
-     * Sets how far a future stands from its index, from the next index price on.
+     * Sets a future's basis, the expected distance from the index, with effect from the next index price. Needs version
+     * 5 of the rules.
      *
-     * @param future   its symbol
-     * @param basisPpm of the index, negative for a discount; at most 10% either way
-     * @throws E where the outcome is not known
+     * @param future   the future's symbol
+     * @param basisPpm parts per million of the index, negative for a discount; at most 100,000 (10%) either way
+     * @throws E if the outcome is unknown
      */
     public void basis(String future, int basisPpm) throws E {
         basis(future, basisPpm, ClearingTerms.ABSENT);
     }
 
     /**
-     * Sets a basis with another maximum than 10%.
+     * Sets a future's basis like {@link #basis(String, int)}, but with another limit than 10%.
      *
-     * @param future      its symbol
-     * @param basisPpm    of the index, negative for a discount
-     * @param maxBasisPpm the largest to accept, at most 500,000
-     * @throws E where the outcome is not known
+     * @param future      the future's symbol
+     * @param basisPpm    parts per million of the index, negative for a discount
+     * @param maxBasisPpm the largest absolute basis that the exchange should accept, at most 500,000
+     * @throws E if the outcome is unknown
      */
     public void basis(String future, int basisPpm, int maxBasisPpm) throws E {
         askAbout(
@@ -304,11 +319,12 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
-     * Lets longs and shorts pay each other.
+     * Pays a perpetual's funding between longs and shorts now, in a settlement cycle at the current mark price.
      *
-     * @param perpetual its symbol
-     * @param rate      the share of their value that longs pay, such as 0.0001; null to pay the premium so far
-     * @throws E where the outcome is not known
+     * @param perpetual the perpetual's symbol
+     * @param rate      the fraction of a position's value that longs pay, such as 0.0001, with up to nine decimals;
+     *                  negative if shorts pay. Null pays the premium over the index that has accrued so far
+     * @throws E if the outcome is unknown
      */
     public void funding(String perpetual, BigDecimal rate) throws E {
         long digits = rate == null ? OperatorCommand.ABSENT : Steps.of("a rate", rate, FieldKind.RATE_DECIMALS, 1);
@@ -316,23 +332,26 @@ public final class Treasury<E extends Exception> {
     }
 
     /**
-     * Settles a derivative for the last time, and closes it permanently.
+     * Expires a derivative: cancels all orders, settles and ends all positions at this price, and ends trading for
+     * good.
      *
-     * @param derivative its symbol
-     * @param price      on the tick
-     * @throws E where the outcome is not known
+     * @param derivative the derivative's symbol
+     * @param price      a positive multiple of the tick size
+     * @throws E if the outcome is unknown
      */
     public void finalPrice(String derivative, BigDecimal price) throws E {
         price("final price", "FinalPriceRequest", derivative, price);
     }
 
     /**
-     * Sets a participant's own fee rates. Each applies where it is below the instrument's.
+     * Sets a participant's own fee rates, in parts per million of a trade's value. Each rate applies only to
+     * instruments whose own rate is higher.
      *
-     * @param participantId number of the participant
-     * @param makerFeePpm   negative for a rebate; {@link ClearingTerms#ABSENT} for the instrument's
-     * @param takerFeePpm   0 to 1,000,000; likewise
-     * @throws E where the outcome is not known
+     * @param participantId the participant's id
+     * @param makerFeePpm   -1,000,000 to 1,000,000, negative for a rebate; {@link ClearingTerms#ABSENT} for the
+     *                      instrument's rate
+     * @param takerFeePpm   0 to 1,000,000; {@link ClearingTerms#ABSENT} for the instrument's rate
+     * @throws E if the outcome is unknown
      */
     public void feeRates(int participantId, int makerFeePpm, int takerFeePpm) throws E {
         OperatorCommand command = OperatorCommand.of("FeeRatesRequest")
