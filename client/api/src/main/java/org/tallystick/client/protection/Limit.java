@@ -6,16 +6,18 @@ import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.Permission;
 
 /**
- * An entry of the list {@code LIMITS}. Its numbers have four decimals; one that is not there is {@link Refusal#ABSENT}.
+ * A risk limit with its current usage, as in the exchange's list {@code LIMITS}. The value and the usage have four
+ * implied decimals, whatever the instrument: 25000 means 2.5. An absent one is {@link Refusal#ABSENT}.
  *
- * @param owner        whose limit it is
- * @param instrumentId the instrument, or {@link Owner#NO_ID} for all together
- * @param kind         what it limits
- * @param value        the greatest number, quantity or value; of {@code SHORT_SALES}, the holding
- * @param permission   of {@code MARKET} and {@code SHORT_SALES}; else null
- * @param dayStartHour of a daily limit, the hour in UTC at which its day begins; else {@link Owner#NO_ID}
- * @param used         how much of it is used; of {@code OPEN_QUANTITY} and {@code OPEN_VALUE}, by buys
- * @param usedBySells  of {@code OPEN_QUANTITY} and {@code OPEN_VALUE}
+ * @param owner        the participant, account or session that is limited
+ * @param instrumentId the instrument, or {@link Owner#NO_ID} for all instruments together
+ * @param kind         what is limited
+ * @param value        the largest count, quantity or value allowed, times 10,000; for {@code SHORT_SALES}, the quantity
+ *                     that the owner holds
+ * @param permission   the permission of a {@code MARKET} or {@code SHORT_SALES} limit; otherwise null
+ * @param dayStartHour the hour in UTC at which the day of a daily limit begins; otherwise {@link Owner#NO_ID}
+ * @param used         the current usage, times 10,000; for {@code OPEN_QUANTITY} and {@code OPEN_VALUE}, by buys
+ * @param usedBySells  for {@code OPEN_QUANTITY} and {@code OPEN_VALUE}, the usage by sells, times 10,000
  */
 public record Limit(
         Owner owner,
@@ -26,13 +28,13 @@ public record Limit(
         int dayStartHour,
         long used,
         long usedBySells) {
-    /** Decimals of the numbers of all limits, and of percentages. */
+    /** The number of implied decimals in limit values, usages and percentages. */
     public static final int DECIMALS = 4;
 
     /**
-     * {@return a copy of an entry}
+     * {@return a copy of an entry of the exchange's list {@code LIMITS}}
      *
-     * @param listed the report
+     * @param listed the list entry
      */
     public static Limit of(ListedLimitDecoder listed) {
         return new Limit(
@@ -47,18 +49,18 @@ public record Limit(
     }
 
     /**
-     * {@return a number without zeros at the end of its fraction, such as "2.5"; null for an absent one}
+     * {@return a number as text without trailing zeros, such as "2.5" for 25000; null for {@link Refusal#ABSENT}}
      *
-     * @param decimal with four decimals
+     * @param decimal a number with four implied decimals
      */
     public static String decimalText(long decimal) {
         return decimal == Refusal.ABSENT ? null : DecimalText.toShortString(decimal, DECIMALS);
     }
 
     /**
-     * {@return a few words on what a limit bounds}
+     * {@return a short description of a kind of limit, such as "quantity of one order"}
      *
-     * @param kind of the limit
+     * @param kind the kind to describe
      */
     public static String meaning(LimitKind kind) {
         return switch (kind) {

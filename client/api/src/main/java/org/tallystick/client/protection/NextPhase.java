@@ -5,18 +5,19 @@ import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * What the exchange will do next with an instrument by itself. Times are engine time, in nanoseconds since the epoch.
+ * The next change of trading phase that the exchange will make to an instrument automatically. Times are engine time,
+ * in nanoseconds since the epoch.
  *
- * @param phase        that will begin
- * @param timeNs       when, at the earliest
- * @param latestTimeNs when, with the greatest random delay
- * @param reason       a step of the calendar, or the end of an auction
+ * @param phase        the phase that will begin
+ * @param timeNs       the earliest time of the change
+ * @param latestTimeNs the time of the change with the greatest random delay
+ * @param reason       the cause: a step of the instrument's calendar, or the end of an auction
  */
 public record NextPhase(TradingPhase phase, long timeNs, long latestTimeNs, PhaseReason reason) {
     /**
-     * {@return what an event announces, or null where nothing will come}
+     * {@return the change that a {@code NextPhaseSet} event announces; null if no change is scheduled}
      *
-     * @param event of the event stream
+     * @param event the event
      */
     public static NextPhase of(NextPhaseSetDecoder event) {
         return event.nextTime() == Refusal.ABSENT

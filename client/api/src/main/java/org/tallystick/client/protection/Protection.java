@@ -4,19 +4,21 @@ import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.entry.ListedProtectionDecoder;
 
 /**
- * An entry of the list {@code PROTECTIONS}. A price or time that is not there is {@link Refusal#ABSENT}.
+ * An instrument's price collar, price bands and schedule, as in the exchange's list {@code PROTECTIONS}. The collar
+ * restricts the limit prices of orders, and the bands restrict trade prices. Prices are integers without the decimal
+ * point, not ticks. An absent price or time is {@link Refusal#ABSENT}.
  *
- * @param instrumentId         the instrument
- * @param settings             widths of collar and bands, and the length of a volatility auction
- * @param referencePrice       around which the collar and the dynamic band lie
- * @param staticReferencePrice around which the static band lies
+ * @param instrumentId         the instrument's id
+ * @param settings             the widths of the collar and the bands, and the length of a volatility auction
+ * @param referencePrice       the centre of the collar and the dynamic band
+ * @param staticReferencePrice the centre of the static band
  * @param lowerBand            the lowest price that may trade now
- * @param upperBand            the highest
- * @param lowerCollar          the lowest limit of a sell
- * @param upperCollar          the highest limit of a buy
- * @param nextPhase            null where the exchange will change nothing by itself
- * @param calendar             the name of its calendar; empty without one
- * @param calendarEndNs        the time of that calendar's last step
+ * @param upperBand            the highest price that may trade now
+ * @param lowerCollar          the lowest limit price that a sell may have
+ * @param upperCollar          the highest limit price that a buy may have
+ * @param nextPhase            the next automatic change of trading phase; null if none is scheduled
+ * @param calendar             the name of the instrument's calendar; empty without one
+ * @param calendarEndNs        the time of that calendar's last step, in nanoseconds since the epoch
  */
 public record Protection(
         int instrumentId,
@@ -31,9 +33,9 @@ public record Protection(
         String calendar,
         long calendarEndNs) {
     /**
-     * {@return a copy of an entry}
+     * {@return a copy of an entry of the exchange's list {@code PROTECTIONS}}
      *
-     * @param listed the report
+     * @param listed the list entry
      */
     public static Protection of(ListedProtectionDecoder listed) {
         return new Protection(

@@ -10,39 +10,40 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Scope;
 
 /**
- * The details of an order's rejection by a limit, a trading block, a collar or the funds check.
+ * The details of an order's rejection by a risk limit, a trading block, a price collar or the funds check.
  *
- * @param limitKind   the limit; else null
- * @param scope       whose limit or block it is; else null
- * @param limitValue  what the limit allows, with four decimals; else {@link #ABSENT}
- * @param asked       what the order would have made of it, with four decimals; else {@link #ABSENT}
- * @param collarPrice the furthest price that the collar allows; else {@link #ABSENT}
- * @param shortfall   the money that is missing, in the smallest unit of its asset and at most 2^63 - 1; else
+ * @param limitKind   the limit that was exceeded; otherwise null
+ * @param scope       whether the limit or block is on the participant, the account or the session; otherwise null
+ * @param limitValue  what the limit allows, times 10,000; otherwise {@link #ABSENT}
+ * @param asked       the usage that the order would have reached, times 10,000, or {@link Long#MAX_VALUE} for a usage
+ *                    above 10^14; otherwise {@link #ABSENT}
+ * @param collarPrice the furthest price that the collar allows, without the decimal point; otherwise {@link #ABSENT}
+ * @param shortfall   the money that the account lacks, in the asset's smallest unit and capped at 2^63 - 1; otherwise
  *                    {@link #ABSENT}
- * @param assetId     the asset that is missing; else 0
+ * @param assetId     the asset of the shortfall; otherwise 0
  */
 public record Refusal(
         LimitKind limitKind, Scope scope, long limitValue, long asked, long collarPrice, long shortfall, int assetId) {
-    /** Value of a number that is not there. */
+    /** The value of an absent number, price or time. */
     public static final long ABSENT = Long.MIN_VALUE;
 
     /**
-     * A rejection that is not about funds.
+     * Creates the details of a rejection that is not about funds.
      *
-     * @param limitKind   the limit, or null
-     * @param scope       whose limit or block it is, or null
-     * @param limitValue  what the limit allows
-     * @param asked       what the order would have made of it
-     * @param collarPrice the furthest price that the collar allows
+     * @param limitKind   the limit that was exceeded, or null
+     * @param scope       whether the limit or block is on the participant, the account or the session; or null
+     * @param limitValue  what the limit allows, times 10,000; or {@link #ABSENT}
+     * @param asked       the usage that the order would have reached, times 10,000; or {@link #ABSENT}
+     * @param collarPrice the furthest price that the collar allows, without the decimal point; or {@link #ABSENT}
      */
     public Refusal(LimitKind limitKind, Scope scope, long limitValue, long asked, long collarPrice) {
         this(limitKind, scope, limitValue, asked, collarPrice, ABSENT, 0);
     }
 
     /**
-     * {@return the refusal that a report or an event states, or null where it states none}
+     * {@return a copy of the rejection details in a report or an event; null if the message has none}
      *
-     * @param wire the message's {@code refusal()}, which is null in a message of an older version
+     * @param wire the message's {@code refusal()}, which is null in a message of an older schema version
      */
     public static Refusal of(RefusalDecoder wire) {
         if (wire == null
@@ -60,9 +61,9 @@ public record Refusal(
     }
 
     /**
-     * {@return whether a message with this reason states a refusal}
+     * {@return whether an order's rejection for this reason comes with a {@code Refusal}}
      *
-     * @param reason of a reject
+     * @param reason the reason of the rejection
      */
     public static boolean comesWith(RejectReason reason) {
         return reason == RejectReason.LIMIT_EXCEEDED
@@ -83,20 +84,22 @@ public record Refusal(
     }
 
     /**
-     * {@return a sentence without capital and full stop} For example: "the account's limit ORDER_QUANTITY (quantity of one
-     * order) is 1000, and 1500 was asked".
+     * {@return a sentence that explains the rejection, without initial capital or full stop} For example: "the
+     * account's limit ORDER_QUANTITY (quantity of one order) is 1000, and 1500 was asked". A shortfall is in smallest
+     * units.
      *
-     * @param priceDecimals of the order's instrument, for the edge of the collar
+     * @param priceDecimals the price decimals of the order's instrument, to print the collar price
      */
     public String text(int priceDecimals) {
         return text(priceDecimals, null);
     }
 
     /**
-     * {@return the same sentence, with a shortfall in its asset} For example: "the account lacks 0.40 USD".
+     * {@return a sentence that explains the rejection, without initial capital or full stop} A shortfall is a decimal
+     * amount of the asset: "the account lacks 0.40 USD".
      *
-     * @param priceDecimals of the order's instrument, for the edge of the collar
-     * @param asset         that {@link #assetId} names; null where it is not known
+     * @param priceDecimals the price decimals of the order's instrument, to print the collar price
+     * @param asset         the asset that {@link #assetId} names; null prints a shortfall in smallest units
      */
     public String text(int priceDecimals, Asset asset) {
         if (shortfall != ABSENT) {

@@ -8,27 +8,29 @@ import org.tallystick.codecs.entry.ListedStepDecoder;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * A step of a calendar, and an entry of the list {@code SCHEDULE}.
+ * A step of a trading calendar: a change of phase at a given time, as in the exchange's list {@code SCHEDULE}.
  *
- * @param timeNs           engine time, in nanoseconds since the epoch
- * @param phase            that begins
- * @param randomEndSeconds greatest random delay, if the step ends an auction; 0 for none
+ * @param timeNs           the engine time of the change, in nanoseconds since the epoch
+ * @param phase            the phase that begins
+ * @param randomEndSeconds the greatest random delay, if the step ends an auction; 0 for none
  */
 public record ScheduledStep(long timeNs, TradingPhase phase, int randomEndSeconds) {
     /**
-     * {@return a copy of an entry}
+     * {@return a copy of an entry of the exchange's list {@code SCHEDULE}}
      *
-     * @param listed the report
+     * @param listed the list entry
      */
     public static ScheduledStep of(ListedStepDecoder listed) {
         return new ScheduledStep(listed.stepTime(), listed.phase(), Math.max(0, listed.randomEndSeconds()));
     }
 
     /**
-     * Writes steps into a request. A program calls its session's {@code calendar}.
+     * Encodes steps into a {@code CalendarRequest}. To send steps, call
+     * {@link org.tallystick.client.ExchangeCommands#calendar} instead.
      *
-     * @param steps   in the order of their times
-     * @param request whose group is still to come
+     * @param steps   at most 64 steps, in order of time
+     * @param request an encoder whose group of steps has not been written yet
+     * @throws IllegalArgumentException if there are more than 64 steps
      */
     public static void write(List<ScheduledStep> steps, CalendarRequestEncoder request) {
         if (steps.size() > MessageLimits.MAX_STEPS_PER_MESSAGE) {

@@ -1,2 +1,2 @@
-/** What the exchange says of limits, blocks, price bands and schedules, as values. {@code docs/reference/protection.md} has the rules. */
+/** Values that describe the exchange's risk limits, trading blocks, price collars, price bands and schedules. */
 package org.tallystick.client.protection;
