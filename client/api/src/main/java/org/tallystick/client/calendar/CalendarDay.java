@@ -6,22 +6,22 @@ import java.util.List;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * What a calendar file means for one date, under the newest rules.
+ * The trading phases that a calendar file gives one date.
  *
- * @param date    on which the day begins
- * @param reason  why it has these phases or none, for people to read
- * @param periods in order; empty for a date without trading
+ * @param date    the local date on which the trading day begins
+ * @param reason  why the date has these phases or none, as text for people
+ * @param periods the phases in order of time; empty for a date without trading
  */
 public record CalendarDay(LocalDate date, String reason, List<Period> periods) {
     /**
-     * One phase of a day.
+     * One phase of a trading day.
      *
-     * @param start            in the calendar's zone
-     * @param end              likewise, before any random delay
-     * @param phase            in force
-     * @param randomEndSeconds greatest random delay of its end; 0 for none
-     * @param uncrosses        whether it ends with an uncross
-     * @param expiresDayOrders whether day orders expire at its end
+     * @param start            the start of the phase, in the calendar's time zone
+     * @param end              the end of the phase before any random delay, in the calendar's time zone
+     * @param phase            the trading phase in force
+     * @param randomEndSeconds the greatest random delay of the end; 0 for none
+     * @param uncrosses        whether the phase ends with an auction's uncross
+     * @param expiresDayOrders whether day orders expire at the end of the phase
      */
     public record Period(
             ZonedDateTime start,

@@ -1,6 +1,6 @@
 package org.tallystick.client.calendar;
 
-/** A calendar file that cannot be used. The message has the line, the field and the cause. */
+/** Thrown if a calendar is invalid. The message states the field, the cause and, if known, the line of the file. */
 public final class CalendarException extends IllegalArgumentException {
     private static final long serialVersionUID = 1;
     private static final int MOST_QUOTED = 40;
@@ -17,12 +17,12 @@ public final class CalendarException extends IllegalArgumentException {
         this.field = field;
     }
 
-    /** {@return the line, counted from 1; 0 where no single line is to blame} */
+    /** {@return the number of the offending line, counted from 1; 0 if no single line is at fault} */
     public int line() {
         return line;
     }
 
-    /** {@return the field that is to blame, such as {@code zone} or {@code time}} */
+    /** {@return the name of the offending field, such as {@code zone} or {@code time}} */
     public String field() {
         return field;
     }

@@ -11,22 +11,23 @@ import org.tallystick.codecs.entry.CalendarRequestEncoder;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * One {@code CalendarRequest}: it replaces the steps of a calendar from an instant on.
+ * One {@code CalendarRequest}, which replaces the steps of a trading calendar from a given time on.
  *
- * @param calendar   its name: 1 to 24 printable ASCII characters without a blank
- * @param fromTimeNs steps at or after it are replaced; {@link ExchangeCommands#ABSENT} for all
- * @param steps      at most 64, in the order of their times
+ * @param calendar   the calendar's name: 1 to 24 printable ASCII characters without spaces
+ * @param fromTimeNs steps at or after this time, in nanoseconds since the epoch, are replaced;
+ *                   {@link ExchangeCommands#ABSENT} replaces all
+ * @param steps      at most 64 new steps, in order of time
  */
 // PMD does not see that Javadoc belongs to a compact constructor, and the compiler requires it there.
 @SuppressWarnings("PMD.DanglingJavadoc")
 public record CalendarMessage(String calendar, long fromTimeNs, List<ScheduledStep> steps) {
     /**
-     * Checks the name and the number of steps.
+     * Creates a message with a copy of the steps.
      *
-     * @param calendar   its name
-     * @param fromTimeNs steps at or after it are replaced
-     * @param steps      are copied
-     * @throws IllegalArgumentException for a name that cannot be, or too many steps
+     * @param calendar   the calendar's name: 1 to 24 printable ASCII characters without spaces
+     * @param fromTimeNs steps at or after this time, in nanoseconds since the epoch, are replaced
+     * @param steps      the new steps, in order of time
+     * @throws IllegalArgumentException if the name is invalid, or there are more than 64 steps
      */
     public CalendarMessage {
         checkName(0, calendar);
@@ -50,14 +51,15 @@ public record CalendarMessage(String calendar, long fromTimeNs, List<ScheduledSt
     }
 
     /**
-     * {@return the messages that load steps, to be sent in their order} Each ends with the close of a day where it has one. So
-     * an upload that breaks off leaves a shorter calendar of whole days, and it can be repeated from its beginning.
+     * Splits steps into the messages that load a calendar. Each message ends with the close of a day if possible. So an
+     * interrupted upload leaves a shorter calendar of whole days, and can be repeated from the beginning.
      *
-     * @param calendar its name
-     * @param from     the present, or the beginning of a flow. The old steps from then on are replaced, or from the first new
-     *                 step if that is earlier
-     * @param steps    as {@link TradingCalendar#steps} returns them
-     * @throws CalendarException for a name that cannot be
+     * @param calendar the calendar's name
+     * @param from     the current time, or the start of a replayed order flow. Old steps are replaced from this time
+     *                 on, or from the first new step if that is earlier
+     * @param steps    the steps, as {@link TradingCalendar#steps} returns them
+     * @return at least one message, to be sent in order
+     * @throws CalendarException if the name is invalid
      */
     public static List<CalendarMessage> of(String calendar, Instant from, List<ScheduledStep> steps) {
         List<CalendarMessage> messages = new ArrayList<>();
@@ -85,10 +87,10 @@ public record CalendarMessage(String calendar, long fromTimeNs, List<ScheduledSt
     }
 
     /**
-     * Sends it; needs a key with role market. The response is an {@code AdminReport}.
+     * Sends this message without waiting for the response, an {@code AdminReport}.
      *
-     * @param session of an operator
-     * @return clientSeq or a negative result
+     * @param session an operator's session, whose key has the role {@code market}
+     * @return the message's {@code clientSeq}, or a negative result if nothing was sent
      */
     public long send(ExchangeCommands session) {
         return session.calendar(calendar, fromTimeNs, steps);

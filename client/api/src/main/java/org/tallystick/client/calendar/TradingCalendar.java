@@ -21,8 +21,8 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * A calendar file, whose format is in {@code docs/operating/calendars.md}. It turns local times into the instants that an exchange
- * follows. Immutable.
+ * A parsed calendar file, which turns a market's local trading hours into the phase changes (steps) that an exchange
+ * follows. Immutable. {@code docs/operating/calendars.md} has the file format. To load a file into an exchange:
  *
  * <pre>{@code
  * TradingCalendar calendar = TradingCalendar.read(file);
@@ -32,7 +32,7 @@ import org.tallystick.codecs.types.TradingPhase;
  * }</pre>
  */
 public final class TradingCalendar {
-    /** Most steps of one range of time: a quarter of what an exchange holds. */
+    /** The most steps that {@link #steps} returns: 65,536, a quarter of an exchange's capacity for all calendars. */
     public static final int MAX_STEPS = MessageLimits.MAX_CALENDAR_STEPS / 4;
 
     private static final int DEFAULT_DAYS_AHEAD = 366;
@@ -58,11 +58,11 @@ public final class TradingCalendar {
     }
 
     /**
-     * {@return the calendar in a file} It may be in UTF-8, UTF-16 or Windows-1252, with any line ends.
+     * {@return the calendar parsed from a file} The file may be in UTF-8, UTF-16 or Windows-1252, with any line ends.
      *
-     * @param path its name up to the first dot names the calendar, unless the file states a name
-     * @throws IOException       if it cannot be read
-     * @throws CalendarException if it is no good calendar, or larger than 256 KiB
+     * @param path the file, whose name up to the first dot names the calendar unless the file states a name
+     * @throws IOException if the file cannot be read
+     * @throws CalendarException if the file is not a valid calendar, or is larger than 256 KiB
      */
     public static TradingCalendar read(Path path) throws IOException {
         try (InputStream in = Files.newInputStream(path)) {
@@ -73,11 +73,11 @@ public final class TradingCalendar {
     }
 
     /**
-     * {@return the calendar in a text}
+     * {@return the calendar parsed from a text}
      *
-     * @param defaultName names the calendar, unless the text states a name
-     * @param text        as in a calendar file
-     * @throws CalendarException if it is no good calendar
+     * @param defaultName the calendar's name, unless the text states one
+     * @param text        the content of a calendar file
+     * @throws CalendarException if the text is not a valid calendar, or has more than 262,144 characters
      */
     public static TradingCalendar parse(String defaultName, String text) {
         checkSize(text.length());
@@ -93,37 +93,41 @@ public final class TradingCalendar {
         }
     }
 
-    /** {@return the same without a close between days that meet, as a flow has it under version 3 of the rules} */
+    /**
+     * {@return a copy of this calendar that inserts no close if a day ends just as the next begins} Order flows under
+     * version 3 of the rules use this form.
+     */
     public TradingCalendar withJoinedDays() {
         return new TradingCalendar(name, file, false);
     }
 
-    /** {@return the name under which instruments follow it} */
+    /** {@return the calendar's name, by which an operator assigns the calendar to instruments} */
     public String name() {
         return name;
     }
 
-    /** {@return the zone of its local times} */
+    /** {@return the time zone of the calendar's local times} */
     public ZoneId zone() {
         return file.zone;
     }
 
     /**
-     * {@return the messages that load {@link #steps(Instant)} under the calendar's name}
+     * {@return the messages that load the result of {@link #steps(Instant)} into an exchange, to be sent in order}
      *
-     * @param now the exchange's time
-     * @throws CalendarException as {@link #steps(Instant)}, and for a name that cannot be
+     * @param now the exchange's current time
+     * @throws CalendarException if {@link #steps(Instant)} fails, or the calendar's name is invalid
      */
     public List<CalendarMessage> messages(Instant now) {
         return CalendarMessage.of(name, now, steps(now));
     }
 
     /**
-     * {@return the steps as far ahead as the file says} See {@link #steps(Instant, Instant)}. If the present phase began with the
-     * close of the day before, that close comes first, so that a load replaces both.
+     * {@return the steps from the current phase on, as far as the file's settings {@code ahead} and {@code until}
+     * reach} The default is 366 days. If the current phase began with the close of the day before, that close comes
+     * first, so that a load replaces both steps.
      *
-     * @param now the exchange's time
-     * @throws CalendarException also if no step lies ahead
+     * @param now the exchange's current time
+     * @throws CalendarException if no step lies ahead, or {@link #steps(Instant, Instant)} fails
      */
     public List<ScheduledStep> steps(Instant now) {
         int byDefault = file.until == null ? DEFAULT_DAYS_AHEAD : CalendarFile.MAX_DAYS_AHEAD;
@@ -146,15 +150,18 @@ public final class TradingCalendar {
     }
 
     /**
-     * {@return the steps of a range of time, in order} The first is the last one at or before {@code from}, which gives the phase
-     * of that hour. Days are whole, so the last step closes the last day that begins at or before {@code to}. A local time that
-     * exists twice means the first of the two instants. The setting {@code ahead} does not count here, but {@code until} does.
-     * Where two days meet, the first closes, and the step that begins the second is a nanosecond after the latest time of that
-     * close. The exchange takes both together.
+     * {@return the steps of a range of time, in order} The first step is the last one at or before {@code from}, and so
+     * gives the phase at that time. The last step closes the last day that begins at or before {@code to}. The file's
+     * setting {@code until} applies, but {@code ahead} does not.
      *
-     * @param from between 1970 and 2250
-     * @param to   the same
-     * @throws CalendarException for a local time that does not exist, days that overlap, or more than {@link #MAX_STEPS} steps
+     * <p>A local time that occurs twice means the earlier instant. If a day ends just as the next begins, the first day
+     * closes, and the second begins a nanosecond after the latest time of that close. The exchange takes both steps
+     * together.
+     *
+     * @param from the start of the range, not before 1970
+     * @param to   the end of the range, from {@code from} to the start of 2250
+     * @throws CalendarException if the range is invalid, a local time does not exist, days overlap, or there are more
+     *     than {@link #MAX_STEPS} steps
      */
     public List<ScheduledStep> steps(Instant from, Instant to) {
         if (from.isBefore(Instant.EPOCH) || to.isBefore(from) || to.isAfter(LATEST)) {
@@ -178,9 +185,10 @@ public final class TradingCalendar {
     }
 
     /**
-     * {@return seven dates as the file states them} Before them comes the previous date, if its day is still running.
+     * {@return the phases of seven consecutive dates, including dates without trading} If the previous date's trading
+     * day is still running at {@code from}, that day comes first, as an eighth.
      *
-     * @param from a time on the first of the seven
+     * @param from an instant on the first of the seven dates, in the calendar's time zone
      */
     public List<CalendarDay> week(Instant from) {
         LocalDate today = LocalDate.ofInstant(from, file.zone);
@@ -192,7 +200,7 @@ public final class TradingCalendar {
                 .toList();
     }
 
-    /** {@return the holidays that trade because the file gives them their own phases, in order} */
+    /** {@return the holidays that are open because the file states phases for those dates, in order} */
     public List<CalendarDay> openHolidays() {
         return file.openHolidays().stream().map(this::day).toList();
     }

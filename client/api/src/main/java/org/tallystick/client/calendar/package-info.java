@@ -1,2 +1,2 @@
-/** Calendar files: the trading days of a market in local time, and the messages that load them into an exchange. */
+/** Calendar files: a market's trading days in local time, and the messages that load a calendar into an exchange. */
 package org.tallystick.client.calendar;
