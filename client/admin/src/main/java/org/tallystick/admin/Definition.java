@@ -14,25 +14,25 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.types.ListKind;
 
 /**
- * A name with its id and attributes, as a shard has it or should get it.
+ * A participant, account, asset or instrument, as a shard has defined it or should define it.
  *
- * @param kind       what it names
- * @param name       case-sensitive; OWNER/NAME for an account
- * @param id         0 if any free id will do
- * @param attributes what else must be equal on all shards, as text
+ * @param kind       what is defined
+ * @param name       the case-sensitive name or symbol; OWNER/NAME for an account
+ * @param id         the id, or 0 if any free id will do
+ * @param attributes what must be equal on all shards besides name and id, as text
  */
 public record Definition(Kind kind, String name, int id, String attributes) {
     /** Anonymous accounts are numbered downwards from the default capacity limit. */
     private static final int HIGHEST_ANONYMOUS = 10_000;
 
-    /** What has a name and an id. Assets and instruments share one set of each. */
+    /** The kinds of definition. Assets and instruments share one set of names and one set of ids. */
     public enum Kind {
         PARTICIPANT,
         ACCOUNT,
         ASSET,
         INSTRUMENT;
 
-        /** {@return the lists that a directory must have read before one is defined} */
+        /** {@return the lists that a {@link NameDirectory} must have read before a name of this kind is defined} */
         public ListKind[] lists() {
             return switch (this) {
                 case PARTICIPANT -> new ListKind[] {ListKind.PARTICIPANTS, ListKind.DIRECTORY};
@@ -74,7 +74,7 @@ public record Definition(Kind kind, String name, int id, String attributes) {
         }
     }
 
-    /** A participant, with the names of those that it represents. */
+    /** Returns the definition of a participant, given the names of the participants that it represents. */
     public static Definition participant(Participant firm, Collection<String> represented) {
         return new Definition(
                 Kind.PARTICIPANT,
@@ -87,8 +87,11 @@ public record Definition(Kind kind, String name, int id, String attributes) {
     }
 
     /**
-     * An account; an empty name is the anonymous one. An operator's first order creates that without asking other shards,
-     * so its id follows from its owner's and the shard's capacity limit. Pass a limit of 0 for an exchange without shards.
+     * Returns the definition of an account. An operator's first order creates the anonymous account without asking
+     * other shards, so that account's id follows from the owner's id and the capacity limit.
+     *
+     * @param name        the account's name; empty for the anonymous account
+     * @param maxAccounts the shard's capacity limit for accounts; 0 for an exchange without shards
      */
     public static Definition account(Participant owner, String name, int maxAccounts) {
         int id = name.isEmpty() ? Math.max(0, Math.min(maxAccounts, HIGHEST_ANONYMOUS) + 1 - owner.id()) : 0;
@@ -96,19 +99,22 @@ public record Definition(Kind kind, String name, int id, String attributes) {
                 Kind.ACCOUNT, owner.name() + '/' + (name.isEmpty() ? NameDirectory.ANONYMOUS : name), id, "");
     }
 
-    /** An asset. An id other than 0 is binding. */
+    /** Returns the definition of an asset, which must get exactly this id unless the id is 0. */
     public static Definition asset(String symbol, int decimals, int id) {
         return new Definition(Kind.ASSET, symbol, id, decimals + " decimals");
     }
 
-    /** An instrument. It gets another id if this one is taken. */
+    /** Returns the definition of an instrument, which gets another id if this one is 0 or taken. */
     public static Definition instrument(String symbol, int id) {
         return new Definition(Kind.INSTRUMENT, symbol, id, "");
     }
 
     /**
-     * Sends the definition of an instrument like this one, under an id and a symbol. The clearing parameters are null
-     * unless it is cleared.
+     * Sends the definition of a copy of an instrument, under the given id and symbol.
+     *
+     * @param like  the instrument to copy
+     * @param terms the clearing parameters; null if the instrument is not cleared
+     * @return the message's {@code clientSeq}, or a negative result if nothing was sent
      */
     public static long send(ExchangeSession session, int id, String symbol, Tradable like, ClearingTerms terms) {
         return terms == null

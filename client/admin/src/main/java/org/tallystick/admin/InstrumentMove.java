@@ -34,9 +34,10 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * Moves an instrument to another shard. Shards share no transaction, so it first builds a halted copy there under a
- * temporary symbol, then delists the original, and then renames the copy. No symbol is ever on two shards, and no
- * failure loses the instrument's parameters: repeating an interrupted move completes it.
+ * Moves an instrument to another shard. Shards share no transaction, so a move first builds a halted copy on the target
+ * shard under a temporary symbol, then delists the original, and then renames the copy. No symbol is ever on two
+ * shards, and no failure loses the instrument's parameters: repeating an interrupted move completes it. Positions and
+ * traders' money do not move. Both shards need version 4 of the rules.
  */
 public final class InstrumentMove {
     private static final String INSTRUMENT = "instrumentId";
@@ -50,16 +51,18 @@ public final class InstrumentMove {
     private final List<String> notes = new ArrayList<>();
     private int id;
 
-    /** The instrument's id on its new shard, and sentences on what is left for the operator to do. */
+    /** The result of a move: the instrument's id on the new shard, and notes on what the operator should know or do. */
     public record Moved(int id, List<String> notes) {}
 
     /**
-     * Plans one move.
+     * Prepares one move; nothing is sent until {@link #run}.
      *
-     * @param shards   the directories of all shards, with the {@linkplain Definition.Kind#lists lists} for an instrument
-     * @param channels to each of them
-     * @param symbol   of the instrument
-     * @param target   its new shard
+     * @param shards   the directories of all shards by number, with the {@linkplain Definition.Kind#lists lists} of the
+     *                 kind {@code INSTRUMENT}
+     * @param channels returns the channel to the shard with a given number
+     * @param symbol   the instrument's symbol
+     * @param target   the number of the shard to move to
+     * @throws IllegalArgumentException if there is no such target shard
      */
     public InstrumentMove(
             Map<Integer, NameDirectory> shards, IntFunction<ShardChannel> channels, String symbol, int target) {
@@ -75,10 +78,12 @@ public final class InstrumentMove {
     }
 
     /**
-     * Carries it out. The key needs the role market, for a derivative also money, and for risk limits also risk.
+     * Moves the instrument, and blocks until done. The key needs the role {@code market}, for a derivative also
+     * {@code money}, and to copy risk limits also {@code risk}.
      *
-     * @param finalPrice gives the price at which open positions are settled, or {@link OperatorCommand#ABSENT}
-     * @throws ShardException if a shard rejects a step
+     * @param finalPrice returns the price at which the instrument's open positions are settled, without the decimal
+     *                   point; or {@link OperatorCommand#ABSENT} if there are no open positions
+     * @throws ShardException if the instrument cannot be moved, or a step is rejected or gets no response
      */
     public Moved run(ToLongFunction<Tradable> finalPrice) {
         List<Integer> holders = shards.keySet().stream()

@@ -34,9 +34,10 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * Administers the shards of an exchange by the same {@link ShardRules} as the terminal and the HTTP gateway. Each call
- * asks all shards at once, and blocks until they respond or time out. A definition gives an empty shard the default
- * genesis. For one thread, and for version 2 of the rules or newer.
+ * Administers all shards of an exchange, by the same {@link ShardRules} as the terminal and the HTTP gateway. Each call
+ * blocks until the shards respond or time out. A call that defines or looks up names first gives an empty shard the
+ * default genesis. Names and symbols have 1 to 24 printable ASCII characters without spaces; defining any other throws
+ * an {@link IllegalArgumentException}. Not thread-safe. Needs version 2 of the rules or later.
  *
  * <pre>{@code
  * try (ShardAdmin admin = new ShardAdmin(shards.all(), "OPERATOR", Duration.ofSeconds(15))) {
@@ -58,14 +59,21 @@ public final class ShardAdmin implements AutoCloseable {
     private final SessionLease lease;
     private long polledNs;
 
-    /** Writes a definition. */
+    /** Sends a definition under an id that the {@link ShardAdmin} chooses. May be called more than once. */
     @FunctionalInterface
     public interface DefinitionWriter {
-        /** Sends it with this id, and returns what the session's method returned. */
+        /** Sends the definition with this id, and returns the result of the session's method. */
         long send(ExchangeSession session, int id);
     }
 
-    /** Takes all shards of the exchange, the participant to act as, and the timeout of each request. It connects later. */
+    /**
+     * Creates an administrator, which connects on first use.
+     *
+     * @param all      every shard of the exchange, each once
+     * @param operator the name of the participant to act as
+     * @param timeout  the timeout of each request
+     * @throws IllegalArgumentException if the list is empty or repeats a shard, or the name is invalid
+     */
     public ShardAdmin(List<Shard> all, String operator, Duration timeout) {
         all.forEach(shard -> shards.put(shard.number(), shard));
         if (all.isEmpty() || shards.size() < all.size()) {
@@ -76,7 +84,12 @@ public final class ShardAdmin implements AutoCloseable {
         lease = all.get(0).exchange().leaseSession("admin");
     }
 
-    /** Defines a participant without accounts on the shards that lack it, and returns its id on each. */
+    /**
+     * Defines a participant, without accounts, on each shard that lacks the participant.
+     *
+     * @param represented the names of the participants that the new one may act for
+     * @return the participant's id, or the failure, for each shard
+     */
     public ShardResults<Integer> addParticipant(String name, Set<Role> roles, String... represented) {
         Participant firm = new Participant(0, checked(name), Role.bits(roles));
         Definition wanted = Definition.participant(firm, List.of(represented));
@@ -90,7 +103,12 @@ public final class ShardAdmin implements AutoCloseable {
         });
     }
 
-    /** The same for an account. An empty name is the anonymous account. */
+    /**
+     * Defines a participant's account on each shard that lacks the account.
+     *
+     * @param name the account's name; empty for the participant's anonymous account
+     * @return the account's id, or the failure, for each shard
+     */
     public ShardResults<Integer> addAccount(String participant, String name) {
         checked(name.isEmpty() ? participant : name);
         return defineOnAll(Kind.ACCOUNT, (rules, shard) -> {
@@ -101,7 +119,11 @@ public final class ShardAdmin implements AutoCloseable {
         });
     }
 
-    /** The same for an asset, with 0 to 18 decimals. */
+    /**
+     * Defines an asset, with 0 to 18 decimals, on each shard that lacks the asset.
+     *
+     * @return the asset's id, or the failure, for each shard
+     */
     public ShardResults<Integer> addAsset(String symbol, int decimals) {
         Definition wanted = Definition.asset(checked(symbol), decimals, 0);
         if (decimals < 0 || decimals > DecimalText.MAX_DECIMALS) {
@@ -113,7 +135,12 @@ public final class ShardAdmin implements AutoCloseable {
                         define(rules, shard, wanted, (session, id) -> session.defineAsset(id, symbol, decimals)));
     }
 
-    /** Adds an instrument without clearing, with a tick of 0.01 and a lot of 1, and opens it. The shard may be null. */
+    /**
+     * Adds an instrument without clearing, with a tick size of 0.01 and a lot size of 1, and opens continuous trading.
+     *
+     * @param shard the shard's number; null lets {@link ShardRules#place} choose
+     * @throws ShardException if the symbol is taken, any shard is unavailable, or a command is rejected
+     */
     public ShardRules.Placement addInstrument(String symbol, Integer shard) {
         ShardRules.Placement place = addInstrument(
                 symbol,
@@ -126,12 +153,12 @@ public final class ShardAdmin implements AutoCloseable {
     }
 
     /**
-     * Adds any instrument, in the phase {@code CLOSED}.
+     * Adds an instrument of any kind to one shard, in the phase {@code CLOSED}, and returns the shard and the id.
      *
-     * @param symbol the one that the writer sends
-     * @param shard  null lets {@link ShardRules#place} choose
-     * @param quote  the symbol of its quote asset; null if it is not cleared
-     * @param writer calls {@code defineInstrument} or {@code defineClearedInstrument}
+     * @param symbol the symbol that the writer sends
+     * @param shard  the shard's number; null lets {@link ShardRules#place} choose
+     * @param quote  the symbol of the quote asset; null if the instrument is not cleared
+     * @param writer calls the session's {@code defineInstrument} or {@code defineClearedInstrument}
      * @throws ShardException if the symbol is taken, any shard is unavailable, or the definition is rejected
      */
     public ShardRules.Placement addInstrument(String symbol, Integer shard, String quote, DefinitionWriter writer) {
@@ -158,29 +185,47 @@ public final class ShardAdmin implements AutoCloseable {
         return new ShardRules.Placement(place.shard(), added.id(), place.reason());
     }
 
-    /** The names of a kind on each shard, valid until the next call. Throws a {@link ShardException} if one cannot be read. */
+    /**
+     * Reads the names of one kind from every shard. The directories are valid until the next call on this object.
+     *
+     * @return the directories by shard number
+     * @throws ShardException if a shard cannot be read
+     */
     public Map<Integer, NameDirectory> directories(Kind kind) {
         ShardResults<NameDirectory> known = read(kind);
         known.orThrow();
         return known.done();
     }
 
-    /** Moves an instrument, as {@link InstrumentMove} does. The final price may be {@link OperatorCommand#ABSENT}. */
+    /**
+     * Moves an instrument to another shard; see {@link InstrumentMove}. Repeat an interrupted move to complete it.
+     *
+     * @param finalPrice the price at which open positions are settled, without the decimal point; or
+     *                   {@link OperatorCommand#ABSENT} if there are no open positions
+     * @throws ShardException if a shard is unavailable, or the move is impossible or interrupted
+     */
     public InstrumentMove.Moved moveInstrument(String symbol, int toShard, long finalPrice) {
         return new InstrumentMove(directories(Kind.INSTRUMENT), shard -> writer -> send(shard, writer), symbol, toShard)
                 .run(any -> finalPrice);
     }
 
     /**
-     * Closes a participant on the shards that have it.
+     * Closes a participant on each shard that has the participant, after checking that all those shards would agree.
      *
-     * @throws ShardException if any shard is unavailable or would reject that. Nothing has changed then
+     * @throws ShardException if any shard is unavailable or would reject the closure, or none has the participant.
+     *     Nothing was closed then
      */
     public ShardResults<RequestOutcome> closeParticipant(String name) {
         return closeOnAll(name, null);
     }
 
-    /** The same for an account. An empty name is the anonymous account. */
+    /**
+     * Closes an account on each shard that has the account, after checking that all those shards would agree.
+     *
+     * @param name the account's name; empty for the participant's anonymous account
+     * @throws ShardException if any shard is unavailable or would reject the closure, or none has the account. Nothing
+     *     was closed then
+     */
     public ShardResults<RequestOutcome> closeAccount(String participant, String name) {
         return closeOnAll(participant, Objects.requireNonNull(name));
     }
@@ -219,12 +264,23 @@ public final class ShardAdmin implements AutoCloseable {
         return results;
     }
 
-    /** Sends a command, such as a kill or a limit, to all shards. One that is unavailable delays no other. */
+    /**
+     * Sends a command, such as a kill or a limit, to all shards at once. An unavailable shard delays no other.
+     *
+     * @param command sends one message on the given session, and returns the result of the session's method
+     * @return the outcome, or the failure, for each shard
+     */
     public ShardResults<RequestOutcome> sendToAll(ToLongFunction<ExchangeSession> command) {
         return ask(shards.keySet(), at -> submit(at, command).thenApply(at::checked));
     }
 
-    /** Sends a command to one shard. Throws a {@link ShardException} unless it is applied. */
+    /**
+     * Sends a command to one shard, and returns the outcome.
+     *
+     * @param command sends one message on the given session, and returns the result of the session's method
+     * @throws ShardException if the command is rejected or gets no response, or the shard is unavailable
+     * @throws IllegalArgumentException if there is no such shard
+     */
     public RequestOutcome send(int shard, ToLongFunction<ExchangeSession> command) {
         if (!shards.containsKey(shard)) {
             throw new IllegalArgumentException("The exchange has no shard " + shard + ", only " + shards.keySet());
@@ -233,7 +289,11 @@ public final class ShardAdmin implements AutoCloseable {
                 .orThrow();
     }
 
-    /** Compares the shards' definitions, keys, API tokens, trading blocks and rules. Throws if one cannot be read. */
+    /**
+     * Returns the differences between the shards' rules, definitions, keys, API tokens, trading blocks and freezes.
+     *
+     * @throws ShardException if a shard cannot be read
+     */
     public List<ShardDifferences.Difference> differences() {
         SortedMap<Integer, ShardState> states = new TreeMap<>();
         for (int shard : shards.keySet()) {

@@ -11,13 +11,25 @@ import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.types.ListKind;
 
-/** An operator's blocking requests to one shard. Only the writers touch the session, so they may run on another thread. */
+/**
+ * Sends an operator's blocking requests to one shard. Only a request's writer touches the session, so an implementation
+ * may run the writers on another thread than the caller's.
+ */
 @FunctionalInterface
 public interface ShardChannel {
-    /** Sends a request, and waits until it is applied or rejected. Throws if its outcome stays unknown. */
+    /**
+     * Sends a request, and waits until the shard applies or rejects it. Throws if the outcome stays unknown.
+     *
+     * @param writer sends one message on the given session, and returns the result of the session's method
+     */
     RequestOutcome request(ToLongFunction<ExchangeSession> writer);
 
-    /** All entries of a list that are about an instrument. */
+    /**
+     * Reads all pages of a list for one instrument, and returns the entries.
+     *
+     * @param entry creates a decoder for an entry
+     * @throws ShardException if the shard rejects the list
+     */
     default <D extends MessageDecoderFlyweight> List<D> list(ListKind kind, int instrumentId, Supplier<D> entry) {
         List<D> entries = new ArrayList<>();
         Listing[] listing = {null};

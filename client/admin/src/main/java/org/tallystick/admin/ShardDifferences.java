@@ -19,7 +19,7 @@ import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.TraderStatus;
 
-/** Compares what the shards have. The differences come in the order in which their commands can fix them. */
+/** Finds where shards differ in rules version, definitions, keys, API tokens, trading blocks and freezes. */
 public final class ShardDifferences {
     private static final String MISSING = "missing";
 
@@ -28,7 +28,17 @@ public final class ShardDifferences {
     private final Map<String, String> owners = new HashMap<>();
     private final List<Difference> found = new ArrayList<>();
 
-    /** One difference. {@code mend} is the terminal command that fixes it. That and the advice may be null. */
+    /**
+     * One difference between shards.
+     *
+     * @param kind   what differs: "rules", "participant", "account", "asset", "symbol", "key", "token", "block" or
+     *               "freeze"
+     * @param name   the name of what differs; null for the rules
+     * @param shards the numbers of the shards concerned
+     * @param text   a description for people
+     * @param mend   the terminal command that fixes the difference, or null
+     * @param advice further advice for the operator, or null
+     */
     public record Difference(String kind, String name, List<Integer> shards, String text, String mend, String advice) {}
 
     private ShardDifferences(SortedMap<Integer, ShardState> shards) {
@@ -40,7 +50,12 @@ public final class ShardDifferences {
         }
     }
 
-    /** The function gives the options that name a shard's nodes. */
+    /**
+     * Returns the differences among shards, in the order in which to fix them; empty if the shards agree.
+     *
+     * @param shards  the state of each shard, by number
+     * @param nodesOf returns the command-line options that select a shard's nodes, such as {@code --shard 1}
+     */
     public static List<Difference> among(SortedMap<Integer, ShardState> shards, IntFunction<String> nodesOf) {
         ShardDifferences all = new ShardDifferences(shards);
         all.compareRules(nodesOf);

@@ -12,14 +12,14 @@ import java.util.stream.Collectors;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * What each shard did with a command. Shards share no transaction, so a result can be partial.
+ * The result of a command on each shard. Shards share no transaction, so a command can succeed on only some.
  *
- * @param done     the responses of the shards that applied it, by shard number
- * @param failures why the others did not
- * @param <T>      a response
+ * @param done     the responses of the shards that succeeded, by shard number
+ * @param failures the failures of the other shards, by shard number
+ * @param <T>      the type of a response
  */
 public record ShardResults<T>(SortedMap<Integer, T> done, SortedMap<Integer, ShardException> failures) {
-    /** The JSON keys of responses whose values are added up over the shards. */
+    /** The JSON keys whose values are added up when the shards' responses are merged. */
     public static final Set<String> COUNTS =
             Set.of("cancelled", "found", "tooLate", "removed", "kept", "earlierEntries");
 
@@ -28,7 +28,7 @@ public record ShardResults<T>(SortedMap<Integer, T> done, SortedMap<Integer, Sha
         this(new TreeMap<>(), new TreeMap<>());
     }
 
-    /** "shard 1", or "shards 0, 1". */
+    /** Returns shard numbers as text for a message, such as "shard 1" or "shards 0, 1". */
     public static String named(Collection<Integer> shards) {
         return shards.stream()
                 .map(String::valueOf)
@@ -36,8 +36,8 @@ public record ShardResults<T>(SortedMap<Integer, T> done, SortedMap<Integer, Sha
     }
 
     /**
-     * {@return the shards that missed the command} It leaves out those that were skipped because of another, and those
-     * that merely lack the named order, session or market maker protection.
+     * {@return the numbers of the shards that missed the command} These are the failed shards, except those that were
+     * skipped because of another shard, or that merely lack the named order, session or market maker protection.
      */
     public List<Integer> missed() {
         return failures.entrySet().stream()
@@ -49,12 +49,20 @@ public record ShardResults<T>(SortedMap<Integer, T> done, SortedMap<Integer, Sha
                 .toList();
     }
 
-    /** {@return whether a shard applied the command, and none missed it} Otherwise, fix the cause and repeat it. */
+    /**
+     * {@return whether at least one shard succeeded, and none {@linkplain #missed missed} the command} If not, fix the
+     * cause and repeat the command.
+     */
     public boolean isComplete() {
         return !done.isEmpty() && missed().isEmpty();
     }
 
-    /** {@return the shard whose failure stands for all: an unknown outcome, else a rejection, else unavailability} */
+    /**
+     * {@return the number of the shard whose failure matters most} An unknown outcome ranks first, then a rejection,
+     * then an unavailable shard, then a skipped one.
+     *
+     * @throws java.util.NoSuchElementException if no shard failed
+     */
     public int decisiveShard() {
         return Collections.min(failures.keySet(), Comparator.comparingInt(shard -> switch (failures.get(shard)
                 .code()) {
@@ -66,9 +74,9 @@ public record ShardResults<T>(SortedMap<Integer, T> done, SortedMap<Integer, Sha
     }
 
     /**
-     * {@return the first shard's answer}
+     * {@return the response of the lowest-numbered shard that succeeded}
      *
-     * @throws ShardException unless the result is complete
+     * @throws ShardException unless the result is {@linkplain #isComplete complete}
      */
     public T orThrow() {
         if (isComplete()) {

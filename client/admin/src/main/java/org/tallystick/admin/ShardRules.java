@@ -23,8 +23,8 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * Decides where an instrument goes, and which id a definition gets. It has no connection and no thread: terminal, HTTP
- * gateway and {@link ShardAdmin} each read the shards in their own way, and create one of these for each command.
+ * Decides which shard gets a new instrument, and which id a definition gets. This class does no I/O: the caller reads
+ * the shards' directories, and creates one instance for each command. Not thread-safe.
  */
 public final class ShardRules {
     private final SortedMap<Integer, NameDirectory> shards;
@@ -34,24 +34,30 @@ public final class ShardRules {
     /** The ids that this command has assigned, by kind and name. The directories do not show them yet. */
     private final Map<String, Integer> assigned = new HashMap<>();
 
-    /** The shard and id of a new instrument. The reason is a clause to follow the shard's name, or empty. */
+    /**
+     * The shard and id of a new instrument.
+     *
+     * @param reason why the shard was chosen, as a clause to follow the shard's name, such as ", which has the fewest
+     *               instruments"; may be empty
+     */
     public record Placement(int shard, int id, String reason) {}
 
-    /** The id of a definition, and the shard's response to it, which is null if the shard already had it. */
+    /** A definition's id, and the shard's response; the response is null if the shard already had the definition. */
     public record Defined(int id, RequestOutcome outcome) {
-        /** {@return whether it was sent} */
+        /** {@return whether the definition was sent} The {@link #outcome} may still be a rejection. */
         public boolean isNew() {
             return outcome != null;
         }
     }
 
     /**
-     * Takes what is known of the shards.
+     * Creates the rules for one command, from what is known of the shards.
      *
      * @param shards      the directory of each shard, by number
-     * @param unavailable those that were not read for this command. Their directories may be absent or stale, so they can
-     *                    show that a name is taken, but never that it is free
+     * @param unavailable the shards that were not read for this command. Such a shard's directory may be absent or
+     *                    stale, and so can show that a name is taken, but never that a name is free
      * @param chosen      the only shard that the user wants to change, or null
+     * @throws IllegalArgumentException if the chosen shard does not exist
      */
     public ShardRules(Map<Integer, NameDirectory> shards, Collection<Integer> unavailable, Integer chosen) {
         this.shards = new TreeMap<>(shards);
@@ -65,12 +71,14 @@ public final class ShardRules {
     }
 
     /**
-     * Places a new instrument: on the chosen shard, else with others that are cleared in its quote asset, else on the shard
-     * with the fewest. Its id is free on all shards, if the capacity limit allows.
+     * Chooses the shard and id of a new instrument. Unless the user chose a shard, the instrument goes to the shard
+     * with the fewest instruments, preferring shards that already clear an instrument in the quote asset. The successor
+     * of an expired derivative stays on that derivative's shard. The id is free on all shards, if the capacity limit
+     * allows.
      *
-     * @param symbol of the instrument
-     * @param quote  the symbol of its quote asset; null if it is not cleared
-     * @throws ShardException if any shard has the symbol, or is unavailable and so may have it
+     * @param symbol the instrument's symbol
+     * @param quote  the symbol of the quote asset; null if the instrument is not cleared
+     * @throws ShardException if the symbol is taken on any shard, or a shard is unavailable and so may have the symbol
      */
     public Placement place(String symbol, String quote) {
         List<Integer> holders = where(shard -> shard.instruments().get(symbol) != null);
@@ -111,9 +119,9 @@ public final class ShardRules {
     }
 
     /**
-     * Checks the new symbol of an instrument on one shard against the others.
+     * Checks that an instrument on the given shard may take a new symbol, as far as the other shards are concerned.
      *
-     * @throws ShardException if another has it, or is unavailable and so may have it
+     * @throws ShardException if another shard has the symbol, or any shard is unavailable
      */
     public void checkRename(int shard, String symbol) {
         List<Integer> others = where(each -> Kind.INSTRUMENT.in(each).containsKey(symbol)).stream()
@@ -135,7 +143,7 @@ public final class ShardRules {
                 .toList();
     }
 
-    /** Whether a shard has a definition's name. */
+    /** Returns whether a shard has a definition's name. For an instrument, an expired derivative does not count. */
     public boolean has(int shard, Definition wanted) {
         return wanted.kind().in(shards.get(shard)).containsKey(wanted.name()) && !givesWay(shards.get(shard), wanted);
     }
@@ -145,10 +153,11 @@ public final class ShardRules {
     }
 
     /**
-     * The id that a definition has or should get on a shard. A new name goes to the first shard before the others, so that
-     * two callers never give one id to two names.
+     * Returns the id that a definition has or should get on a shard. A new name goes to the first shard before the
+     * others, so that two callers never give one id to two names.
      *
-     * @throws ShardException if name or id conflict with a shard's, or if the first shard does not have the name yet
+     * @throws ShardException if the name or id conflicts with a shard's definitions, or the first shard must get the
+     *     name first
      */
     public int idOn(int shard, Definition wanted) {
         int id = commonId(wanted);
@@ -171,13 +180,14 @@ public final class ShardRules {
     }
 
     /**
-     * Sends a definition to a shard that lacks it, and tries another id if another caller takes the first.
+     * Sends a definition to a shard, unless the shard has the name. Tries another id if another caller takes the first.
      *
-     * @param shard  its number
+     * @param shard  the shard's number
      * @param wanted the definition
-     * @param send   sends it with an id, and waits for the outcome, which the caller checks afterwards
+     * @param send   sends the definition with the given id, and waits for the outcome
      * @param reread reads the shard's directory again
-     * @throws ShardException as {@link #idOn} does
+     * @return the id and the last outcome, which the caller must check for a rejection
+     * @throws ShardException if {@link #idOn} finds no id
      */
     public Defined define(
             int shard, Definition wanted, IntFunction<RequestOutcome> send, Supplier<NameDirectory> reread) {

@@ -17,9 +17,11 @@ import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.Scope;
 import org.tallystick.codecs.types.TraderStatus;
 
-/** What one shard has of the things that {@link ShardDifferences} compares. */
+/**
+ * One shard's rules version, definitions, keys, API tokens, trading blocks and freezes, for {@link ShardDifferences}.
+ */
 public final class ShardState {
-    /** A shard without a genesis. */
+    /** The state of a shard that has no genesis yet. */
     public static final ShardState EMPTY = new ShardState(new NameDirectory(), 0);
 
     final NameDirectory names;
@@ -39,11 +41,11 @@ public final class ShardState {
     }
 
     /**
-     * Reads all that a session may see.
+     * Reads a shard's state, as far as the session may see, and blocks until done.
      *
-     * @param session   at the shard
+     * @param session   a session at the shard
      * @param lists     a blocking reader on that session
-     * @param directory reads lists of names
+     * @param directory reads the given lists of names, and returns the filled directory
      */
     public static ShardState read(
             ExchangeSession session, ListReader lists, Function<ListKind[], NameDirectory> directory) {
