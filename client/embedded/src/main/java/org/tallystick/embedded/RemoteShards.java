@@ -6,8 +6,8 @@ import java.util.function.UnaryOperator;
 import org.tallystick.client.access.Shard;
 
 /**
- * All shards of a file, reached over one media driver. Nothing is connected yet, so a shard may be down. Close it after its
- * connections and readers.
+ * Endpoints for all shards of a {@link ShardFile}, sharing one Aeron media driver. Opening the endpoints connects to
+ * nothing, so a shard may be down. Close all connections and readers before closing this object.
  */
 public final class RemoteShards implements AutoCloseable {
     private final ShardFile file;
@@ -18,10 +18,11 @@ public final class RemoteShards implements AutoCloseable {
     }
 
     /**
-     * {@return the shards of a file}
+     * Opens an endpoint for each shard of a file, without connecting.
      *
-     * @param file   that names them
-     * @param refine sets key, timeout or threading for each shard, as in {@code way -> way.key(key)}
+     * @param file   the file that names the shards
+     * @param refine sets the key, timeout or threading of each shard's builder, as in {@code builder ->
+     *               builder.key(key)}
      */
     public static RemoteShards open(ShardFile file, UnaryOperator<RemoteExchange.Builder> refine) {
         List<RemoteExchange.Builder> ways =
@@ -41,12 +42,12 @@ public final class RemoteShards implements AutoCloseable {
         }
     }
 
-    /** {@return the file that names them} */
+    /** {@return the file that names the shards} */
     public ShardFile file() {
         return file;
     }
 
-    /** {@return the shards, by rising number} */
+    /** {@return the shards, in ascending order of number} */
     public List<Shard> all() {
         return exchanges.stream()
                 .map(exchange -> new Shard(exchange.shard(), exchange))
@@ -54,10 +55,9 @@ public final class RemoteShards implements AutoCloseable {
     }
 
     /**
-     * {@return one shard; it is closed with the others}
+     * {@return the endpoint of the shard with this number} {@link #close} closes the endpoint, so the caller need not.
      *
-     * @param number its number
-     * @throws IllegalArgumentException if the file does not name it
+     * @throws IllegalArgumentException if the file has no such shard
      */
     public RemoteExchange get(int number) {
         return exchanges.get(file.entries().indexOf(file.entry(number)));

@@ -23,7 +23,8 @@ import org.tallystick.node.Member;
 import org.tallystick.node.local.LocalCluster;
 
 /**
- * The file that names the shards of an exchange.
+ * A parsed shard file, which says where each shard of an exchange runs. A shard has either the addresses of its nodes
+ * ({@code members}) or the folder of a local cluster ({@code cluster}), and optionally the addresses of feed processes.
  *
  * <pre>
  * shard.0.members=a0:20000,a1:20000,a2:20000
@@ -31,8 +32,8 @@ import org.tallystick.node.local.LocalCluster;
  * shard.1.cluster=shard-1
  * </pre>
  *
- * @param path    of the file
- * @param entries its shards, by rising number
+ * @param path    the file that was read
+ * @param entries the shards, in ascending order of number
  */
 public record ShardFile(Path path, List<Entry> entries) {
     /** The file's name in the folder of {@code tally cluster start --shards}. */
@@ -43,15 +44,16 @@ public record ShardFile(Path path, List<Entry> entries) {
     private static final Pattern LINE = Pattern.compile("shard\\.(\\d{1,9})\\.(members|feeds|cluster)\\s*[=:]\\s*(.+)");
 
     /**
-     * One shard.
+     * The location of one shard.
      *
-     * @param number  that its genesis has; {@link ExchangeEndpoint#ANY_SHARD} for a cluster that no file names
-     * @param members its nodes; null for a cluster of this machine
-     * @param cluster the folder of a cluster of this machine; else null
-     * @param feeds   its feed processes; null for those beside the nodes
+     * @param number  the shard number in the cluster's genesis; {@link ExchangeEndpoint#ANY_SHARD} for a cluster that
+     *                no shard file names
+     * @param members the shard's nodes; null if {@code cluster} is given
+     * @param cluster the folder of a cluster on this machine; null if {@code members} is given
+     * @param feeds   {@code host:port} of each feed process; null for the default feed processes beside the nodes
      */
     public record Entry(int number, List<Member> members, Path cluster, List<String> feeds) {
-        /** {@return the way to it, whether it runs or not} */
+        /** {@return a builder for an endpoint to this shard} The shard need not be running. */
         public RemoteExchange.Builder way() {
             RemoteExchange.Builder way =
                     cluster == null ? RemoteExchange.at(members) : RemoteExchange.at(LocalCluster.open(cluster));
@@ -61,19 +63,20 @@ public record ShardFile(Path path, List<Entry> entries) {
     }
 
     /**
-     * {@return the shard file in a folder, if it has one}
+     * Reads the shard file named {@link #NAME} in a folder, or returns empty if there is none.
      *
-     * @param folder any
+     * @throws IllegalArgumentException if the file is invalid
      */
     public static Optional<ShardFile> in(Path folder) {
         return Optional.of(folder.resolve(NAME)).filter(Files::exists).map(ShardFile::read);
     }
 
     /**
-     * {@return what a file says}
+     * Reads a shard file.
      *
-     * @param path of the file, or of its folder
-     * @throws IllegalArgumentException with the line that is wrong
+     * @param path the file, or the folder that holds the file named {@link #NAME}
+     * @throws IllegalArgumentException if the file is missing or invalid; the message names any faulty line or shard
+     * @throws UncheckedIOException if the file cannot be read
      */
     public static ShardFile read(Path path) {
         Path file = Files.isDirectory(path) ? path.resolve(NAME) : path;
@@ -161,16 +164,15 @@ public record ShardFile(Path path, List<Entry> entries) {
         }
     }
 
-    /** {@return the numbers of the shards, rising} */
+    /** {@return the shard numbers, in ascending order} */
     public List<Integer> numbers() {
         return entries.stream().map(Entry::number).toList();
     }
 
     /**
-     * {@return one shard}
+     * {@return the entry of the shard with this number}
      *
-     * @param number its number
-     * @throws IllegalArgumentException if the file does not name it
+     * @throws IllegalArgumentException if the file has no such shard
      */
     public Entry entry(int number) {
         return entries.stream()
