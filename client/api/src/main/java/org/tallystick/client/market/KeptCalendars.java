@@ -15,23 +15,23 @@ import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.events.CalendarSetDecoder;
 import org.tallystick.codecs.types.TradingPhase;
 
-/** The steps that the exchange's calendars have ahead. */
+/** The exchange's trading calendars, each with the scheduled phase changes (steps) that are still relevant. */
 @InternalApi
 public final class KeptCalendars {
     private final NavigableMap<String, NavigableMap<Long, ScheduledStep>> byName = new TreeMap<>();
 
     private KeptCalendars() {}
 
-    /** {@return no calendars} */
+    /** {@return a new instance without any calendar} */
     public static KeptCalendars none() {
         return new KeptCalendars();
     }
 
     /**
-     * Takes an event.
+     * Applies a change of a calendar, and drops that calendar's past steps except the latest.
      *
-     * @param event replaces the steps of a calendar from a time on
-     * @param nowNs its engine time
+     * @param event replaces the calendar's steps from a given time on
+     * @param nowNs the event's engine time, in nanoseconds since the epoch
      */
     public void onSet(CalendarSetDecoder event, long nowNs) {
         NavigableMap<Long, ScheduledStep> steps = byName.computeIfAbsent(event.calendar(), name -> new TreeMap<>());
@@ -55,7 +55,7 @@ public final class KeptCalendars {
     }
 
     /**
-     * {@return a view of a calendar's steps, by their times}
+     * {@return a read-only view of a calendar's steps, keyed by time in nanoseconds since the epoch}
      *
      * @param name one of {@link #names}
      */

@@ -11,7 +11,7 @@ import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 
-/** A past event as it was, with the header of its transaction. */
+/** A copy of a past event, with the frame header of the event's transaction. */
 @InternalApi
 public final class KeptEvent {
     private static final int FRAME = FrameHeaderDecoder.BLOCK_LENGTH;
@@ -65,9 +65,9 @@ public final class KeptEvent {
     }
 
     /**
-     * Delivers the event after an {@code onBegin} with the header of its transaction.
+     * Delivers the event, preceded by an {@code onBegin} with the frame header of the event's transaction.
      *
-     * @param handler receives it, without a commit
+     * @param handler receives the event, but no {@code onCommit}
      */
     public void tell(EventHandler handler) {
         DirectBuffer buffer = new UnsafeBuffer(bytes);

@@ -60,10 +60,10 @@ import org.tallystick.codecs.types.MarkKind;
 import org.tallystick.codecs.types.TraderStatus;
 
 /**
- * The past events that still say how things are: definitions, keys, tokens, log-outs, alerts, trading blocks, and the
- * last of each setting. A reader that starts from a snapshot gets them as they were, with their numbers and times. Only
- * an instrument's definition is updated: it has the current symbol, parameters and fees. Their count follows the live
- * state.
+ * The past events that still describe the current state: definitions, keys, access tokens, log-outs, alerts, trading
+ * blocks, and the latest value of each setting. A reader that starts from a snapshot receives these events unchanged,
+ * with the original sequence numbers and times. Only an instrument's definition is updated, to the current symbol,
+ * parameters and fees. The number of events kept depends on the size of the live state.
  */
 @InternalApi
 public final class KeptEvents {
@@ -304,9 +304,9 @@ public final class KeptEvents {
     }
 
     /**
-     * Delivers the events, oldest first. Each comes after an {@code onBegin} with the header of its transaction.
+     * Delivers the kept events, oldest first, each preceded by an {@code onBegin} with the original frame header.
      *
-     * @param handler receives them, without a commit
+     * @param handler receives the events, but no {@code onCommit}
      */
     public void replay(EventHandler handler) {
         byKey.forEach((key, event) -> {
@@ -316,16 +316,16 @@ public final class KeptEvents {
         });
     }
 
-    /** {@return the calendars, which follow the state} */
+    /** {@return the trading calendars, which later events keep up to date} */
     public KeptCalendars calendars() {
         return calendars;
     }
 
     /**
-     * Hands over the events of the live orders, and keeps none from now on. This spares the work and the memory where nobody
-     * else will start from this state.
+     * Hands over the events of the live orders, and stops keeping order events. This saves time and memory if no other
+     * reader will start from this state.
      *
-     * @return them, valid until the state takes an event; null where they were taken before
+     * @return the orders' events, valid until the state applies another event; null if already handed over
      */
     public KeptOrders takeOrders() {
         KeptOrders taken = orders == null ? null : orders.detach();

@@ -28,7 +28,7 @@ import org.tallystick.codecs.schema.OrderView;
 /** The events that describe each live order, and how many events each participant's orders and alerts have had. */
 @InternalApi
 public final class KeptOrders {
-    /** Of an order with more trades, only these first ones and the last one are kept. */
+    /** How many of an order's first trades are kept. Of the later trades, only the last is kept. */
     public static final int FIRST_TRADES = 64;
 
     private static final Live UNCHANGED = new Live();
@@ -43,16 +43,16 @@ public final class KeptOrders {
     private final OrderRejectedDecoder rejected = new OrderRejectedDecoder();
 
     /**
-     * A live order.
+     * The kept events of a live order.
      *
-     * @param entry       its acceptance
-     * @param change      its last event that is no trade
-     * @param last        its last event
-     * @param placedSeq   the event that gave it its place in the queue
-     * @param notional    sum of price by quantity over its trades
-     * @param trades      the number of its trades
-     * @param firstTrades the first {@link #FIRST_TRADES} of them
-     * @param bustedIds   the ids of those of the first trades that were busted
+     * @param entry       the event that accepted the order
+     * @param change      the order's last event other than a trade
+     * @param last        the order's last event of any kind
+     * @param placedSeq   the sequence number of the event that gave the order its queue position
+     * @param notional    the sum of price times quantity over the order's trades, both in smallest units
+     * @param trades      the number of the order's trades
+     * @param firstTrades the order's first trades, at most {@link #FIRST_TRADES}
+     * @param bustedIds   the ids of the busted trades among {@code firstTrades}
      */
     public record Order(
             KeptEvent entry,
@@ -188,9 +188,9 @@ public final class KeptOrders {
     }
 
     /**
-     * Visits the live orders by their ids.
+     * Visits the live orders in ascending order of id.
      *
-     * @param visitor takes each
+     * @param visitor receives each order
      */
     public void forEach(Consumer<Order> visitor) {
         for (long orderId : state.market.orderIds()) {

@@ -3,16 +3,16 @@ package org.tallystick.client.market;
 import org.tallystick.codecs.types.AggressorSide;
 
 /**
- * One of the last trades of a book.
+ * A recent trade of an instrument, as returned by {@link ReplicaBook#lastTrades}.
  *
- * @param tradeId       number of the trade
- * @param timeNs        its engine time
- * @param price         in units of the price's decimals
- * @param quantity      in units of the quantity's decimals
+ * @param tradeId       the exchange's id of the trade
+ * @param timeNs        the engine time of the trade, in nanoseconds since the epoch
+ * @param price         the trade price, in the instrument's smallest price unit
+ * @param quantity      the traded quantity, in the instrument's smallest quantity unit; positive even if busted
  * @param aggressor     the side that took liquidity, {@code NONE} in an auction
- * @param buyAccountId  {@link ReplicaOrder#ANONYMOUS} where the feed may not know it
- * @param sellAccountId the same
- * @param isBusted      whether an operator has cancelled it
+ * @param buyAccountId  the buyer's account, or {@link ReplicaOrder#ANONYMOUS} if hidden from this reader
+ * @param sellAccountId the seller's account, or {@link ReplicaOrder#ANONYMOUS} if hidden from this reader
+ * @param isBusted      whether an operator has busted (cancelled) the trade
  */
 public record LastTrade(
         long tradeId,

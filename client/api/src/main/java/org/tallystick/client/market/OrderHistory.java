@@ -13,8 +13,9 @@ import org.tallystick.codecs.feed.ReaderRequestEncoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
 
 /**
- * Looks the reports of one order up in the index of a feed process, however long ago the order ended. The key needs the role
- * {@code trade} or {@code read}, or {@code view} for another participant's order.
+ * A query for the reports of one order, however long ago the order ended. A feed process (the server that keeps each
+ * participant's history) answers the query. The client's key needs the role {@code trade} or {@code read}, or
+ * {@code view} for another participant's order. Not thread-safe.
  *
  * <pre>{@code
  * OrderHistory.byText("hedge-7").read(exchange.eventStreamConfig(), (participantId, report) -> print(report));
@@ -29,9 +30,9 @@ public final class OrderHistory {
     private OrderHistory() {}
 
     /**
-     * {@return the search for the order with an id of the exchange}
+     * {@return a query for the order with the given order id}
      *
-     * @param orderId any number
+     * @param orderId the id that the exchange assigned; an unknown id finds nothing
      */
     public static OrderHistory byId(long orderId) {
         OrderHistory search = new OrderHistory();
@@ -40,9 +41,9 @@ public final class OrderHistory {
     }
 
     /**
-     * {@return the search for the last order, accepted or rejected, that had a client order id}
+     * {@return a query for the latest order, accepted or rejected, that had the given numeric client order id}
      *
-     * @param clOrdId any number
+     * @param clOrdId the id that the client assigned; an unknown id finds nothing
      */
     public static OrderHistory byClOrdId(long clOrdId) {
         OrderHistory search = new OrderHistory();
@@ -51,9 +52,9 @@ public final class OrderHistory {
     }
 
     /**
-     * {@return the search for the last order, accepted or rejected, that had a text id}
+     * {@return a query for the latest order, accepted or rejected, that had the given text as client order id}
      *
-     * @param text any; one that no order can have finds nothing
+     * @param text the text id that the client assigned; a text that no order can have finds nothing
      */
     public static OrderHistory byText(String text) {
         OrderHistory search = new OrderHistory();
@@ -62,9 +63,10 @@ public final class OrderHistory {
     }
 
     /**
-     * {@return this, for the orders of one account only}
+     * Restricts the query to the orders of one account.
      *
-     * @param accountId number of the account; 0 for any
+     * @param accountId the account's id; 0, the default, for all accounts of the participant
+     * @return this query
      */
     public OrderHistory account(int accountId) {
         request.accountId(accountId);
@@ -72,9 +74,10 @@ public final class OrderHistory {
     }
 
     /**
-     * {@return this, for another participant than that of the key}
+     * Chooses whose orders are searched. Any participant but the key's own requires the role {@code view}.
      *
-     * @param id number of the participant; the listener receives it as it is given here
+     * @param id the participant's id, which the listener receives unchanged; 0, the default, for the key's participant
+     * @return this query
      */
     public OrderHistory participant(int id) {
         participantId = id;
@@ -83,9 +86,11 @@ public final class OrderHistory {
     }
 
     /**
-     * {@return this, for an answer that includes an event}
+     * Makes the feed process wait for an event before answering, so that the answer is at least that recent. A feed
+     * process that is still behind after 30 seconds fails the query, and the next one is asked.
      *
-     * @param eventSeq number of the event, such as that of a list's end
+     * @param eventSeq the event's sequence number, such as the one stated at the end of an order list
+     * @return this query
      */
     public OrderHistory including(long eventSeq) {
         request.leastSeq(eventSeq);
@@ -93,27 +98,31 @@ public final class OrderHistory {
     }
 
     /**
-     * {@return this, refusing the feed processes of an old site}
+     * Makes the query refuse the feed processes of a site that another site has replaced in a takeover (failover).
      *
-     * @param seen as from {@code ExchangeEndpoint.takeovers()}
+     * @param seen the known takeovers, usually {@link org.tallystick.client.access.ExchangeEndpoint#takeovers()}
+     * @return this query
      */
     public OrderHistory takeovers(Takeovers seen) {
         takeovers = seen;
         return this;
     }
 
-    /** {@return the number of the event whose report the listener is receiving} */
+    /** {@return the sequence number of the event whose report {@link #read} is passing to the listener} */
     @InternalApi
     public long eventSeq() {
         return eventSeq;
     }
 
     /**
-     * Waits for the reports, and delivers them oldest first. Of an order with more than 100,000 it delivers the newest.
+     * Runs the query, and passes the order's reports to the listener on the calling thread, oldest first. Blocks until
+     * a feed process has answered or each has failed once. If the order has more than 100,000 reports, only the newest
+     * 100,000 are delivered.
      *
-     * @param config   names the feed processes, and has the key
-     * @param listener takes execution reports and busts; nothing where there never was such an order
-     * @throws IOException if no feed process responds, or none keeps enough history to know
+     * @param config   supplies the addresses of the feed processes or gateways, and the client's key
+     * @param listener receives the execution reports and trade busts; is not called if there never was such an order.
+     *                 The participant id in each call is 0 unless set with {@link #participant}
+     * @throws IOException if no feed process responds, none keeps enough history, or the thread is interrupted
      * @throws org.tallystick.client.access.AccessRefusedException if the key is rejected
      */
     public void read(EventStreamConfig config, DropCopyListener listener) throws IOException {

@@ -6,27 +6,30 @@ import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.transport.PublisherLine;
 
 /**
- * Where the public feed is read. It needs no key.
+ * The settings with which {@link MarketFeed#connect(PublicFeedConfig)} reads the public market data feed. Reading that
+ * feed needs no key.
  *
- * @param aeronFolder folder of the media driver that the reader uses
- * @param channels    an Aeron channel for each publisher; the reader takes each packet from whichever brings it first
- * @param idle        called while the reader waits
+ * @param aeronFolder the directory of the Aeron media driver that the reader uses
+ * @param channels    an Aeron channel for each publisher, of which the reader uses the first to deliver a packet; or
+ *                    the addresses of binary gateways, which the reader uses one at a time
+ * @param idle        the idle strategy for the reader's waits
  */
 // PMD does not see that Javadoc belongs to a compact constructor, and the compiler requires it there.
 @SuppressWarnings("PMD.DanglingJavadoc")
 public record PublicFeedConfig(String aeronFolder, List<String> channels, IdleStrategy idle) {
-    /** The Aeron stream of the updates. */
+    /** The id of the Aeron stream that carries the public feed's incremental updates. */
     public static final int UPDATE_STREAM_ID = PublisherLine.UPDATE_STREAM_ID;
 
-    /** The Aeron stream of the snapshots. */
+    /** The id of the Aeron stream that carries the public feed's snapshots. */
     public static final int SNAPSHOT_STREAM_ID = PublisherLine.SNAPSHOT_STREAM_ID;
 
     /**
-     * Keeps a copy of the channels.
+     * Creates a configuration with a copy of the list of channels.
      *
-     * @param aeronFolder folder of the media driver that the reader uses
-     * @param channels    one or more
-     * @param idle        called while the reader waits
+     * @param aeronFolder the directory of the Aeron media driver that the reader uses
+     * @param channels    the publishers' Aeron channels, or the addresses of binary gateways
+     * @param idle        the idle strategy for the reader's waits
+     * @throws IllegalArgumentException if {@code channels} is empty
      */
     public PublicFeedConfig {
         channels = List.copyOf(channels);
@@ -36,10 +39,11 @@ public record PublicFeedConfig(String aeronFolder, List<String> channels, IdleSt
     }
 
     /**
-     * The channels on which feed processes publish by default.
+     * {@return a configuration for the default channels of the feed processes that {@code events} names} If
+     * {@code events} connects through binary gateways, the result uses those gateways.
      *
-     * @param events names the feed processes, the media driver and this machine's address
-     * @return the configuration of one reader
+     * @param events supplies the publishers' addresses, the media driver, the local endpoint and the idle strategy
+     * @throws IllegalArgumentException if {@code events} names neither a feed process nor a gateway
      */
     public static PublicFeedConfig of(EventStreamConfig events) {
         if (events.isThroughGateway()) {

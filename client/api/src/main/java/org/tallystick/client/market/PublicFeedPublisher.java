@@ -10,8 +10,8 @@ import org.tallystick.codecs.InternalApi;
 
 /**
  * Sends the public feed of a {@link ReaderState} over Aeron: updates as they happen, and snapshots while anybody
- * listens for them. It waits for no reader. It runs on the thread of the state's feed, and begins when that has caught
- * up.
+ * subscribes to snapshots. Never waits for a reader. Runs on the thread that polls {@link ReaderState#feed()}, and
+ * starts sending once that {@link MarketFeed} has caught up.
  */
 @InternalApi
 public final class PublicFeedPublisher implements AutoCloseable {
@@ -39,12 +39,12 @@ public final class PublicFeedPublisher implements AutoCloseable {
     private long snapshotTimeNs;
 
     /**
-     * A publisher that has sent nothing yet.
+     * Creates a publisher, which connects to the media driver in {@link #poll}.
      *
-     * @param source      whose packets it sends
-     * @param aeronFolder folder of its media driver
-     * @param channel     Aeron channel of both streams
-     * @param idle        called while it waits for the media driver
+     * @param source      the state whose packets are sent
+     * @param aeronFolder the directory of the Aeron media driver
+     * @param channel     the Aeron channel of both updates and snapshots
+     * @param idle        the idle strategy for waits on the media driver
      */
     public PublicFeedPublisher(ReaderState source, String aeronFolder, String channel, IdleStrategy idle) {
         this.source = source;
@@ -71,10 +71,10 @@ public final class PublicFeedPublisher implements AutoCloseable {
     }
 
     /**
-     * Sends what is due. Call it between two polls of the state's feed.
+     * Sends the heartbeats and snapshot packets that are due. Call between two polls of {@link ReaderState#feed()}.
      *
-     * @return how much was done, 0 where the caller may idle
-     * @throws io.aeron.exceptions.AeronException where the channel cannot be used
+     * @return the work count; 0 if the caller may idle
+     * @throws io.aeron.exceptions.AeronException if the channel cannot be used
      */
     public int poll() {
         long nowNs = System.nanoTime();
@@ -127,7 +127,7 @@ public final class PublicFeedPublisher implements AutoCloseable {
         return sent;
     }
 
-    /** Leaves the media driver. */
+    /** Disconnects from the media driver. */
     @Override
     public void close() {
         client.close();

@@ -27,9 +27,9 @@ import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.schema.OrderView;
 
 /**
- * All that a server needs to resume from an event without the events before it: a {@link MarketFeed} of the whole
- * market, the {@link KeptEvents}, and the number of the public feed. Programs that trade need only the feed. One thread
- * at a time.
+ * Everything that a server needs to resume from an event without reading the earlier ones: a {@link MarketFeed} of the
+ * whole market, the {@link KeptEvents}, and the public feed's packet number. Trading programs need only the
+ * {@code MarketFeed}. Not thread-safe.
  */
 @InternalApi
 public final class ReaderState {
@@ -43,7 +43,7 @@ public final class ReaderState {
     private final MarketFeed feed;
     private final KeptEvents kept;
 
-    /** The state before the first event. */
+    /** Creates the empty state that precedes the first event. */
     public ReaderState() {
         this(new MarketFeed());
     }
@@ -84,20 +84,21 @@ public final class ReaderState {
     }
 
     /**
-     * Restores the state from a snapshot. A reader that connects it checks it against the exchange's running hash.
+     * Restores a state from a snapshot. Once connected, the state is checked against the exchange's running hash.
      *
-     * @param saved what {@link #save} returned
-     * @return the state, whose feed is not connected
-     * @throws IllegalArgumentException where the bytes are damaged
+     * @param saved the result of {@link #save()}
+     * @return the state, whose {@link #feed()} is not connected
+     * @throws IllegalArgumentException if the bytes are damaged
      */
     public static ReaderState restore(byte[] saved) {
         return restoreFrom(ByteBuffer.wrap(saved));
     }
 
     /**
-     * {@return the same from a buffer, such as a mapped file} The state keeps no reference to the buffer.
+     * {@return the state restored from a snapshot in a buffer, such as a mapped file} Works like {@link #restore}, and
+     * keeps no reference to the buffer.
      *
-     * @param saved has the snapshot from index 0 to its limit
+     * @param saved has the snapshot from index 0 to the limit
      */
     public static ReaderState restoreFrom(ByteBuffer saved) {
         ReaderState restored = new ReaderState(MarketFeed.restore(feedIn(saved)));
@@ -119,20 +120,20 @@ public final class ReaderState {
     }
 
     /**
-     * The part of a snapshot that is a saved feed.
+     * Extracts the saved {@link MarketFeed} from a snapshot.
      *
-     * @param saved what {@link #save} returned
+     * @param saved the result of {@link #save()}
      * @return bytes for {@link MarketFeed#restore}
-     * @throws IllegalArgumentException where the bytes are damaged
+     * @throws IllegalArgumentException if the bytes are damaged
      */
     public static byte[] feedOf(byte[] saved) {
         return feedIn(ByteBuffer.wrap(saved));
     }
 
     /**
-     * {@return the same from a buffer}
+     * {@return the saved {@link MarketFeed} of a snapshot in a buffer} Works like {@link #feedOf}.
      *
-     * @param saved has the snapshot from index 0 to its limit
+     * @param saved has the snapshot from index 0 to the limit
      */
     public static byte[] feedIn(ByteBuffer saved) {
         if (saved.limit() < FEED_OFFSET || saved.getLong(0) != MARK) {
@@ -147,9 +148,9 @@ public final class ReaderState {
     }
 
     /**
-     * {@return the number of the last event in a saved feed}
+     * {@return the sequence number of the last event in a saved {@link MarketFeed}}
      *
-     * @param savedFeed as {@link #feedOf} returns it
+     * @param savedFeed the result of {@link #feedOf}
      */
     public static long seqOf(byte[] savedFeed) {
         return ByteBuffer.wrap(savedFeed).getLong(Long.BYTES);
@@ -158,9 +159,9 @@ public final class ReaderState {
     /**
      * Reads only the head of a snapshot, and checks nothing.
      *
-     * @param saved begins with what {@link #save} returned
-     * @return the number of its last event
-     * @throws IOException where it cannot be read, or is too short
+     * @param saved a stream that begins with the result of {@link #save()}
+     * @return the sequence number of the snapshot's last event
+     * @throws IOException if the stream cannot be read, or is too short
      */
     public static long peekSeq(InputStream saved) throws IOException {
         saved.skipNBytes(FEED_OFFSET + Long.BYTES);
@@ -168,10 +169,10 @@ public final class ReaderState {
     }
 
     /**
-     * Asks each feed process of an exchange for its oldest snapshot. The events after that snapshot must stay.
+     * Asks each feed process for its oldest snapshot, and blocks meanwhile. Later events must not be purged.
      *
      * @param config names the feed processes, and has a key with the role {@code view}
-     * @return the last event of the oldest snapshot of all; empty if no feed process responds
+     * @return the sequence number of the last event in the oldest snapshot of all; empty if no feed process responds
      */
     public static OptionalLong oldestSeq(EventStreamConfig config) {
         return config.feeds().stream()
@@ -189,11 +190,11 @@ public final class ReaderState {
     }
 
     /**
-     * Asks the feed processes of an exchange for their newest snapshot, and waits for it.
+     * Fetches the newest snapshot from the first feed process that provides one, and blocks meanwhile.
      *
      * @param config names the feed processes, and has a key with the role {@code view}
-     * @param log    receives the reason if there is none
-     * @return bytes for {@link #restore}; null where no feed process gives any
+     * @param log    receives the reason if feed processes are configured, but none provides a snapshot
+     * @return bytes for {@link #restore}; null if no feed process provides a snapshot
      */
     public static byte[] fetch(EventStreamConfig config, Consumer<String> log) {
         try (FeedQuestion question = new FeedQuestion(config, ReaderLink.request(ReaderRequestKind.READER_STATE))) {
@@ -208,35 +209,38 @@ public final class ReaderState {
     }
 
     /**
-     * Whether all participants get an event as it is.
+     * {@return whether all participants receive events of a type unchanged} False for trades, which are public only
+     * without the orders involved.
      *
-     * @param templateId of its message in the schema of events
-     * @return false also for trades, which are public only without their orders
+     * @param templateId the event's SBE template id
      */
     public static boolean isPublic(int templateId) {
         return PublicPackets.isPublic(templateId);
     }
 
     /**
-     * {@return whether an event is a trade or has the state of an order} Nearly all are, and they define and set nothing.
+     * {@return whether events of a type are trades or carry an order's state} Nearly all events do, and such events
+     * hold no definition or setting.
      *
-     * @param templateId of its message in the schema of events
+     * @param templateId the event's SBE template id
      */
     public static boolean isOfOrders(int templateId) {
         return OrderView.isIn(templateId) || templateId == TradeDecoder.TEMPLATE_ID;
     }
 
-    /** {@return the feed; connect it, or give its input the events} */
+    /**
+     * {@return the {@link MarketFeed} that updates this state, once connected or fed through {@link MarketFeed#input}}
+     */
     public MarketFeed feed() {
         return feed;
     }
 
-    /** {@return the past events that still hold} */
+    /** {@return the past events that still describe the current state} */
     public KeptEvents kept() {
         return kept;
     }
 
-    /** {@return whether the last amendment allows prices or quantities that were off the tick or lot before it} */
+    /** {@return whether the last amendment allows prices or quantities that the previous tick or lot size did not} */
     public boolean hasFinerUnits() {
         return state.hasFinerUnits;
     }
@@ -247,41 +251,42 @@ public final class ReaderState {
     }
 
     /**
-     * Hands over the packets of the public feed from now on.
+     * Sets the receiver of the public feed's future packets, in place of any earlier receiver.
      *
-     * @param sink takes each packet, which is valid during the call
+     * @param sink receives each packet, which is valid only during the call
      */
     public void onPacket(Consumer<DirectBuffer> sink) {
         packets.sink = sink;
     }
 
     /**
-     * Says, between two transactions, whether anybody needs the packets or the {@link #changedEntries}. At first somebody does.
+     * Sets whether the public feed's packets and the {@link #changedEntries()} are built. Call between transactions.
      *
-     * @param areWanted false to only count the packets
+     * @param areWanted true, the default, to build both; false to only count the packets
      */
     public void wantPackets(boolean areWanted) {
         packets.hasReaders = areWanted;
     }
 
-    /** {@return the public feed's items for the entries that a transaction has changed, during a tap's commit} */
+    /** {@return the public feed's items for the book entries that a transaction changed} Call in a tap's commit. */
     public DirectBuffer changedEntries() {
         return changedEntries(Rules.NEWEST.schemaVersion());
     }
 
     /**
-     * {@return the same, with any substitutes that an older reader needs after them} It is valid until the next call.
+     * {@return the items of {@link #changedEntries()}, followed by any substitutes that an older reader needs} The
+     * buffer is valid until the next call.
      *
-     * @param schemaVersion that the reader knows
+     * @param schemaVersion the newest schema version that the reader knows
      */
     public DirectBuffer changedEntries(int schemaVersion) {
         return packets.entries(schemaVersion);
     }
 
     /**
-     * Saves the feed as a participant may see it: its own things, and what the books display.
+     * Saves one participant's view of the {@link MarketFeed}: that participant's own data, and what the books display.
      *
-     * @param participantId number of the participant
+     * @param participantId whose view is saved
      * @return bytes for {@link MarketFeed#restore}
      */
     public byte[] saveViewOf(int participantId) {
@@ -289,23 +294,23 @@ public final class ReaderState {
     }
 
     /**
-     * {@return the same for a reader that may be of an older release}
+     * {@return one participant's view as in {@link #saveViewOf(int)}, for a reader that may be of an older release}
      *
-     * @param participantId whose view it is
-     * @param schemaVersion that the reader knows, 2 or more
+     * @param participantId whose view is saved
+     * @param schemaVersion the newest schema version that the reader knows, 2 or more
      */
     public byte[] saveViewOf(int participantId, int schemaVersion) {
         state.checkBetweenTransactions();
         return SavedFeed.write(state, participantId, schemaVersion);
     }
 
-    /** {@return bytes for {@link #restore}} It takes time in proportion to the live state. */
+    /** {@return a snapshot for {@link #restore}} Takes time in proportion to the live state. */
     public byte[] save() {
         return write(new SavedBytes(null)).toArray();
     }
 
     /**
-     * Writes the same bytes to a stream, without holding them all.
+     * Writes a snapshot for {@link #restore} to a stream, without holding the whole snapshot in memory.
      *
      * @param out stays open
      * @throws UncheckedIOException if the stream fails
