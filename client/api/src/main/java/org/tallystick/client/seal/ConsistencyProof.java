@@ -3,22 +3,23 @@ package org.tallystick.client.seal;
 import java.util.List;
 
 /**
- * Shows that a checkpoint has all events of an earlier one, unchanged and in order. Its text is the request
- * {@code add-checkpoint} of C2SP tlog-witness.
+ * A Merkle proof that a checkpoint covers all events of an earlier checkpoint, unchanged and in order. Trust the proof
+ * only after {@link #verify(SealKey, SignedCheckpoint)}. The text format is the request {@code add-checkpoint} of C2SP
+ * tlog-witness.
  *
- * @param oldSize    of the earlier checkpoint
- * @param hashes     as in RFC 6962, section 2.1.2
- * @param checkpoint the later one
+ * @param oldSize    the number of events that the earlier checkpoint covers
+ * @param hashes     the proof's SHA-256 hashes, as in RFC 6962, section 2.1.2
+ * @param checkpoint the later checkpoint
  */
 public record ConsistencyProof(long oldSize, List<byte[]> hashes, SignedCheckpoint checkpoint) {
-    /** What its text begins with. */
+    /** The prefix of a consistency proof's text. */
     public static final String HEAD = "old ";
 
     /**
-     * {@return the proof in a text, not yet verified}
+     * {@return the consistency proof parsed from a text, not yet verified}
      *
-     * @param text as {@link #text} gives it
-     * @throws SealException if it is malformed
+     * @param text in the format of {@link #text}
+     * @throws SealException if the text is malformed
      */
     public static ConsistencyProof parse(String text) {
         List<String> lines = SealText.lines(text);
@@ -29,29 +30,31 @@ public record ConsistencyProof(long oldSize, List<byte[]> hashes, SignedCheckpoi
         return new ConsistencyProof(oldSize, SealText.hashes(lines, 1), SealText.checkpoint(lines));
     }
 
-    /** {@return the content of its file} */
+    /** {@return this proof and the later checkpoint as text, which {@link #parse} reads} */
     public String text() {
         return SealText.proof(HEAD + oldSize, hashes, checkpoint);
     }
 
     /**
-     * Checks both signatures, and that this proof's checkpoint extends one that was kept.
+     * Verifies the signatures of both checkpoints, and that this proof's checkpoint extends the earlier one.
      *
-     * @param key  of the seal
-     * @param kept the earlier checkpoint
-     * @throws SealException if it does not
+     * @param key  the public key that verifies both checkpoints
+     * @param kept the earlier checkpoint, which the caller has stored
+     * @throws SealException if a signature is invalid, or the proof does not lead from {@code kept}
      */
     public void verify(SealKey key, SignedCheckpoint kept) {
         verify(key, kept, key);
     }
 
     /**
-     * The same across a restore, which changes the origin. It shows that the restore lost no event of the kept checkpoint.
+     * Verifies both signatures, each with a separate key, and that this proof's checkpoint extends the earlier one. Use
+     * this after the exchange was restored from a backup, which changes the {@linkplain SealKey#origin origin}. Success
+     * shows that the restore lost no event of the earlier checkpoint.
      *
-     * @param key     of this proof's checkpoint
-     * @param kept    the earlier checkpoint
-     * @param keptKey of the earlier checkpoint
-     * @throws SealException if the proof does not show that
+     * @param key     the public key that verifies this proof's checkpoint
+     * @param kept    the earlier checkpoint, which the caller has stored
+     * @param keptKey the public key that verifies {@code kept}
+     * @throws SealException if a signature is invalid, or the proof does not lead from {@code kept}
      */
     public void verify(SealKey key, SignedCheckpoint kept, SealKey keptKey) {
         keptKey.verify(kept);
@@ -73,9 +76,9 @@ public record ConsistencyProof(long oldSize, List<byte[]> hashes, SignedCheckpoi
     }
 
     /**
-     * {@return whether the hashes lead from an earlier root to that of the checkpoint} No signature is checked.
+     * {@return whether the hashes lead from an earlier root hash to the checkpoint's root hash} Checks no signature.
      *
-     * @param oldRoot hash of the first {@link #oldSize} events
+     * @param oldRoot the root hash of the tree of the first {@link #oldSize} events
      */
     public boolean leadsFrom(byte[] oldRoot) {
         return new TreeHasher().isPrefix(oldSize, oldRoot, checkpoint.size(), checkpoint.root(), hashes);

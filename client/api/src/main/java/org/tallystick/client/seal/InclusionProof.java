@@ -3,15 +3,16 @@ package org.tallystick.client.seal;
 import java.util.List;
 
 /**
- * Shows that a checkpoint has an event, or one side of a trade. Its text is a C2SP tlog-proof.
+ * A Merkle proof that a checkpoint covers an event, or one side of a trade. Trust the proof only after {@link #verify}.
+ * The text format is C2SP tlog-proof.
  *
- * @param extra      the leaf, and for a trade what opens a part of it
- * @param index      of the leaf: the number of the event minus one
- * @param hashes     from the leaf's sibling upwards
- * @param checkpoint that has the event
+ * @param extra      the event's leaf; for a trade, followed by the disclosed {@linkplain Leaves.Part part}
+ * @param index      the leaf's index in the tree: the event's sequence number minus one
+ * @param hashes     the audit path of SHA-256 hashes, from the leaf's sibling upwards
+ * @param checkpoint the checkpoint that covers the event
  */
 public record InclusionProof(byte[] extra, long index, List<byte[]> hashes, SignedCheckpoint checkpoint) {
-    /** What its text begins with. */
+    /** The first line of an inclusion proof's text. */
     public static final String HEAD = "c2sp.org/tlog-proof@v1";
 
     private static final String EXTRA = "extra ";
@@ -19,10 +20,10 @@ public record InclusionProof(byte[] extra, long index, List<byte[]> hashes, Sign
     private static final int HEAD_LINES = 3;
 
     /**
-     * {@return the proof in a text, not yet verified}
+     * {@return the inclusion proof parsed from a text, not yet verified}
      *
-     * @param text as {@link #text} gives it
-     * @throws SealException if it is malformed
+     * @param text in the format of {@link #text}
+     * @throws SealException if the text is malformed
      */
     public static InclusionProof parse(String text) {
         List<String> lines = SealText.lines(text);
@@ -40,16 +41,17 @@ public record InclusionProof(byte[] extra, long index, List<byte[]> hashes, Sign
                 SealText.checkpoint(lines));
     }
 
-    /** {@return the content of its file} */
+    /** {@return this proof and the checkpoint as text, which {@link #parse} reads} */
     public String text() {
         return SealText.proof(HEAD + '\n' + EXTRA + SealText.base64(extra) + '\n' + INDEX + index, hashes, checkpoint);
     }
 
     /**
-     * {@return what the proof shows}
+     * Verifies the checkpoint's signature, and that the checkpoint covers the event.
      *
-     * @param key of the seal
-     * @throws SealException if it shows nothing
+     * @param key the public key that verifies the checkpoint
+     * @return the proven event, or the proven side of a trade
+     * @throws SealException if the signature is invalid, or the proof is damaged, forged or in an unknown format
      */
     public Proven verify(SealKey key) {
         key.verify(checkpoint);

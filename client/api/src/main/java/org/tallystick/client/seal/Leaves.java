@@ -12,12 +12,13 @@ import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TradeSideDecoder;
 
 /**
- * Makes the leaves of a seal's tree from events, in the format of {@code docs/operating/seal.md}. Every leaf depends on a secret salt,
- * because a proof holds hashes of other events, whose few unknown fields could else be guessed. A trade's leaf holds its
- * public facts, and salted hashes of each side and of the whole event. Hashing allocates nothing. For one thread.
+ * Builds the leaves of a seal's Merkle tree from events. Every leaf depends on a secret salt, because a proof holds
+ * hashes of other events, whose few unknown fields could otherwise be guessed. A trade's leaf holds the public facts,
+ * and salted hashes of each side and of the whole event. Hashing allocates nothing. Not thread-safe. To verify a proof,
+ * use {@link InclusionProof#verify}, which needs no secret.
  */
 public final class Leaves {
-    /** Bytes of the secret from which all salts follow. */
+    /** The length in bytes of the secret from which all salts are derived. */
     public static final int SECRET_LENGTH = 32;
 
     private static final int HASH = TreeHasher.LENGTH;
@@ -55,13 +56,13 @@ public final class Leaves {
     private static final int FEE = TEXT + TradeDecoder.buyClOrdTextEncodingLength();
     private static final int SIDE = FEE + 8;
 
-    /** What a proof shows of an event. */
+    /** The part of an event that an {@link InclusionProof} discloses. */
     public enum Part {
-        /** All of it, with its cause. */
+        /** The whole event and the event's cause. For a trade, this discloses both sides. */
         WHOLE,
-        /** The public facts of a trade, and its buy order. */
+        /** The public facts of a trade, and the buyer's account, order and fee. */
         BUY,
-        /** The public facts of a trade, and its sell order. */
+        /** The public facts of a trade, and the seller's account, order and fee. */
         SELL
     }
 
@@ -76,9 +77,9 @@ public final class Leaves {
     private final UnsafeBuffer trade = heap(1 + TRADE_LEAF);
 
     /**
-     * Makes leaves with a seal's secret.
+     * Creates a builder of leaves for one seal.
      *
-     * @param secret {@link #SECRET_LENGTH} bytes
+     * @param secret the seal's secret of {@link #SECRET_LENGTH} bytes, which is copied
      */
     public Leaves(byte[] secret) {
         saltInput.putBytes(0, secret, 0, SECRET_LENGTH);
@@ -91,14 +92,14 @@ public final class Leaves {
     }
 
     /**
-     * Takes an event, as an {@code EventHandler} gets it from a reader.
+     * Builds the leaf of an event, from the arguments that an {@link org.tallystick.client.EventHandler} receives.
      *
-     * @param seq    its number
-     * @param topic  its topic
-     * @param frame  its whole frame, whose header has the times and the cause
-     * @param offset of its SBE header
-     * @param length in bytes, header included
-     * @return its leaf, which is valid until the next call
+     * @param seq    the event's sequence number
+     * @param topic  the event's topic
+     * @param frame  the event's whole frame from index 0; the frame header supplies the times and the cause
+     * @param offset the index of the event's SBE header in {@code frame}
+     * @param length the event's length in bytes, SBE header included
+     * @return the leaf, a reused object that is valid until the next call
      */
     public Leaf of(long seq, int topic, DirectBuffer frame, int offset, int length) {
         header.wrap(frame, SBE_HEADER, FrameHeaderDecoder.BLOCK_LENGTH, FrameHeaderDecoder.SCHEMA_VERSION);
@@ -125,7 +126,7 @@ public final class Leaves {
         hasher.sha256(saltInput.byteArray(), 0, saltInput.capacity(), into.byteArray(), offset);
     }
 
-    /** The leaf of the event that was taken last. */
+    /** The leaf of the event last passed to {@link Leaves#of}. */
     public final class Leaf {
         private static final int BODY = 1 + HEAD;
         private static final int FIELDS = BODY + MESSAGE + SBE_HEADER;
@@ -134,7 +135,7 @@ public final class Leaves {
 
         private Leaf() {}
 
-        /** {@return whether the event is a trade, so that its sides can be proved alone} */
+        /** {@return whether the event is a trade, so that each side can be proved separately} */
         public boolean isTrade() {
             return plain.getShort(BODY + MESSAGE + MessageHeaderDecoder.templateIdEncodingOffset(), LITTLE_ENDIAN)
                             == TradeDecoder.TEMPLATE_ID
@@ -146,10 +147,10 @@ public final class Leaves {
         }
 
         /**
-         * Writes its hash.
+         * Writes the leaf's RFC 6962 hash into an array.
          *
-         * @param into   gets {@link TreeHasher#LENGTH} bytes
-         * @param offset of the first
+         * @param into   receives {@link TreeHasher#LENGTH} bytes
+         * @param offset the index in {@code into} of the first byte
          */
         public void hash(byte[] into, int offset) {
             if (isTrade()) {
@@ -161,9 +162,10 @@ public final class Leaves {
         }
 
         /**
-         * {@return the {@link InclusionProof#extra} that shows a part}
+         * {@return a new array with the {@link InclusionProof#extra} that discloses a part of the event}
          *
-         * @param part a side only if this is a trade
+         * @param part the part to disclose
+         * @throws IllegalArgumentException if {@code part} is a side, and the event is not a trade
          */
         public byte[] extra(Part part) {
             int end = BODY + MESSAGE + messageLength;

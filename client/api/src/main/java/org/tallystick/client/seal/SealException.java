@@ -1,11 +1,11 @@
 package org.tallystick.client.seal;
 
-/** A key, checkpoint or proof is malformed, or does not prove what it claims. */
+/** Thrown if a seal's key, checkpoint or proof is malformed, or fails verification. */
 public final class SealException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Describes the failure.
+     * Creates an exception with a message for the user.
      *
      * @param message what is wrong
      */

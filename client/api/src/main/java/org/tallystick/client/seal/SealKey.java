@@ -8,10 +8,12 @@ import java.util.List;
 import org.tallystick.codecs.keys.VerifyingKey;
 
 /**
- * The public key of a seal. Its text is a verifier key of C2SP signed-note.
+ * The public key that verifies the checkpoints of a seal, the signed Merkle tree over an exchange's events. The text
+ * format is a verifier key of C2SP signed-note.
  *
- * @param origin names the seal, as {@code NAME/CLUSTER-ID/GENERATION}; it is also the name of the key
- * @param key    verifies the checkpoints of that origin
+ * @param origin the name of the seal and of this key: {@code NAME/id-ID/CLUSTER-ID/GENERATION}, where older seals lack
+ *               {@code /id-ID}. A restore from a backup starts a new generation
+ * @param key    the Ed25519 key that verifies the checkpoints of that origin
  */
 @SuppressWarnings("PMD.DanglingJavadoc") // PMD does not see that a compact constructor has Javadoc.
 public record SealKey(String origin, VerifyingKey key) {
@@ -20,10 +22,11 @@ public record SealKey(String origin, VerifyingKey key) {
     private static final int MAX_QUOTED = 160;
 
     /**
-     * Checks the origin.
+     * Creates the public key of a seal.
      *
-     * @param origin printable ASCII without blanks and plus signs
-     * @param key    Ed25519
+     * @param origin the seal's name, in printable ASCII without spaces and plus signs
+     * @param key    the Ed25519 public key
+     * @throws SealException if {@code origin} is empty or has any other character
      */
     public SealKey {
         if (!origin.matches("[!-~&&[^+]]+")) {
@@ -32,10 +35,10 @@ public record SealKey(String origin, VerifyingKey key) {
     }
 
     /**
-     * {@return the key in a text}
+     * {@return the public key parsed from a text}
      *
      * @param text one line, {@code ORIGIN+ID+KEY}
-     * @throws SealException if it is malformed
+     * @throws SealException if the text is malformed, or the id does not match the origin and the key
      */
     public static SealKey parse(String text) {
         List<String> lines = SealText.lines(text);
@@ -59,16 +62,16 @@ public record SealKey(String origin, VerifyingKey key) {
         return key;
     }
 
-    /** {@return its line, with a line end} */
+    /** {@return this key as the line {@code ORIGIN+ID+KEY} and a line feed, which {@link #parse} reads} */
     public String text() {
         return origin + '+' + HexFormat.of().formatHex(id()) + '+' + SealText.base64(typed()) + '\n';
     }
 
     /**
-     * Checks that this key has signed a checkpoint. Signatures of other keys, such as those of witnesses, are ignored.
+     * Verifies that a checkpoint was signed with this key. Signatures by other keys, such as witnesses', are ignored.
      *
-     * @param checkpoint of this origin
-     * @throws SealException if it has not
+     * @param checkpoint the checkpoint to verify
+     * @throws SealException if the checkpoint has another origin, or this key's signature is missing or invalid
      */
     public void verify(SignedCheckpoint checkpoint) {
         if (!origin.equals(checkpoint.origin())) {
@@ -94,9 +97,10 @@ public record SealKey(String origin, VerifyingKey key) {
     }
 
     /**
-     * {@return the same Ed25519 key under the origin of another generation} For an origin of another exchange it is this key.
+     * {@return this Ed25519 key under the origin of another generation of the seal} If {@code other} belongs to another
+     * exchange, returns this object unchanged.
      *
-     * @param other the origin of a checkpoint
+     * @param other the origin of the checkpoint to be verified
      */
     public SealKey forOrigin(String other) {
         return isOtherGeneration(other) ? new SealKey(other, key) : this;

@@ -10,7 +10,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.function.Function;
 
-/** Reads the texts of a seal, also after an editor or a shell has changed their encoding or their line ends. */
+/** Reads key, checkpoint and proof files, even if an editor or a shell has changed the encoding or line ends. */
 public final class SealText {
     private static final int MAX_FILE_BYTES = 256 << 10;
     private static final int MAX_HASHES = 64;
@@ -19,12 +19,13 @@ public final class SealText {
     private SealText() {}
 
     /**
-     * {@return what a parser makes of a file}
+     * {@return the key, checkpoint or proof parsed from a file} Verifies no signature.
      *
-     * @param <T>    a key, a checkpoint or a proof
-     * @param file   in UTF-8, or in UTF-16 with a byte order mark
-     * @param parser gets the text without blanks around its lines
-     * @throws SealException with the name of the file, if it is malformed
+     * @param <T>    the parser's result
+     * @param file   at most 256 KiB of text in UTF-8, or in UTF-16 with a byte order mark
+     * @param parser such as {@link SealKey#parse}; receives the text with white space stripped from each line
+     * @throws SealException if the file is malformed, too large or a directory; the message names the file
+     * @throws UncheckedIOException if the file is missing or cannot be read
      */
     public static <T> T read(Path file, Function<String, T> parser) {
         if (Files.isDirectory(file)) {

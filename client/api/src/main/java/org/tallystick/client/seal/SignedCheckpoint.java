@@ -5,7 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.tallystick.codecs.keys.SigningKey;
 
-/** A signed statement of how many events a seal has, and of their root hash. Believe it after {@link SealKey#verify}. */
+/**
+ * A signed statement of the size and root hash of a seal, the Merkle tree over an exchange's events (a signed tree
+ * head). Trust a checkpoint only after {@link SealKey#verify}. Immutable.
+ */
 public final class SignedCheckpoint {
     private static final String SIGNATURE = "\u2014 ";
     private static final int BODY_LINES = 3;
@@ -25,10 +28,10 @@ public final class SignedCheckpoint {
     }
 
     /**
-     * {@return the checkpoint in a text, not yet verified}
+     * {@return the checkpoint parsed from a text, not yet verified}
      *
      * @param text in the format C2SP tlog-checkpoint
-     * @throws SealException if it is malformed
+     * @throws SealException if the text is malformed
      */
     public static SignedCheckpoint parse(String text) {
         List<String> lines = SealText.lines(text);
@@ -50,12 +53,13 @@ public final class SignedCheckpoint {
     }
 
     /**
-     * {@return a new checkpoint}
+     * {@return a new checkpoint, signed with the given key}
      *
-     * @param origin of the seal
-     * @param size   number of events
-     * @param root   hash of their tree
-     * @param key    of the seal
+     * @param origin the seal's name, as in {@link SealKey#origin}
+     * @param size   the number of events in the tree
+     * @param root   the tree's root hash, of {@link TreeHasher#LENGTH} bytes
+     * @param key    the seal's private key
+     * @throws SealException if the origin is invalid, the size is out of range, or the hash has another length
      */
     public static SignedCheckpoint sign(String origin, long size, byte[] root, SigningKey key) {
         List<String> body = List.of(origin, Long.toString(size), SealText.base64(root));
@@ -67,22 +71,22 @@ public final class SignedCheckpoint {
         return new SignedCheckpoint(body, List.of(SIGNATURE + origin + ' ' + SealText.base64(signature)));
     }
 
-    /** {@return the name of the seal} */
+    /** {@return the name of the seal, which must equal the {@link SealKey#origin} of the verifying key} */
     public String origin() {
         return body.get(0);
     }
 
-    /** {@return the number of events, which is also the number of the last one} */
+    /** {@return the number of events covered, which is also the sequence number of the last covered event} */
     public long size() {
         return size;
     }
 
-    /** {@return the hash of the tree of these events} */
+    /** {@return a copy of the root hash of the Merkle tree over the covered events} */
     public byte[] root() {
         return root.clone();
     }
 
-    /** {@return its text, with all signatures} */
+    /** {@return this checkpoint with all signatures as text, which {@link #parse} reads} */
     public String text() {
         return String.join("\n", body) + "\n\n" + String.join("\n", signatures) + "\n";
     }

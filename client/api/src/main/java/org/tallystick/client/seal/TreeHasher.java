@@ -6,9 +6,9 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.List;
 
-/** The hashes of RFC 6962's Merkle tree, with SHA-256. For one thread. */
+/** Computes the SHA-256 hashes of a Merkle tree as defined in RFC 6962. Not thread-safe. */
 public final class TreeHasher {
-    /** Bytes of a hash. */
+    /** The length of a hash in bytes. */
     public static final int LENGTH = 32;
 
     @SuppressWarnings("PMD.AvoidMessageDigestField") // One thread uses it, for millions of hashes.
@@ -16,7 +16,7 @@ public final class TreeHasher {
 
     private final byte[] pair = new byte[1 + 2 * LENGTH];
 
-    /** A hasher with a digest of its own. */
+    /** Creates a hasher with a SHA-256 digest that is not shared. */
     public TreeHasher() {
         try {
             digest = MessageDigest.getInstance("SHA-256");
@@ -27,10 +27,10 @@ public final class TreeHasher {
     }
 
     /**
-     * {@return the hash of an inner node}
+     * {@return a new array with the hash of an inner node of the tree}
      *
-     * @param left  hash of its left child
-     * @param right hash of its right child
+     * @param left  the hash of the node's left child
+     * @param right the hash of the node's right child
      */
     public byte[] node(byte[] left, byte[] right) {
         System.arraycopy(left, 0, pair, 1, LENGTH);
@@ -39,12 +39,12 @@ public final class TreeHasher {
     }
 
     /**
-     * {@return the root of a complete subtree}
+     * {@return a new array with the root hash of a complete subtree}
      *
-     * @param hashes of leaves, one after the other; they stay as they are
-     * @param first  index of the subtree's first leaf among them
-     * @param height of the subtree, which has 2 to that power leaves
-     * @param room   is overwritten, and must hold half of the subtree's leaves
+     * @param hashes consecutive leaf hashes of {@link #LENGTH} bytes each; not modified
+     * @param first  the index of the subtree's first leaf in {@code hashes}, counted in hashes
+     * @param height the height of the subtree, which has 2<sup>height</sup> leaves
+     * @param room   scratch space for at least half as many hashes as the subtree has leaves; overwritten
      */
     public byte[] subtree(byte[] hashes, int first, int height, byte[] room) {
         byte[] from = hashes;
