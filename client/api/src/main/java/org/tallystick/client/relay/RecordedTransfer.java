@@ -6,17 +6,17 @@ import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ShardTransferStatus;
 
 /**
- * A transfer between shards, with its outcome.
+ * A transfer of money between shards, with the outcome.
  *
- * @param fromShard that sent it
- * @param toShard that took it
- * @param number counts the transfers in this direction
- * @param assetId its asset
- * @param accountId that paid. A receiver under version 3 of the rules records only the account that receives
- * @param toAccountId that receives
- * @param amount in the smallest unit
- * @param reference of its command, or {@link Long#MIN_VALUE}
- * @param status its outcome
+ * @param fromShard   the sending shard
+ * @param toShard     the receiving shard
+ * @param number      the transfer's sequence number in this direction
+ * @param assetId     the transferred asset
+ * @param accountId   the paying account; {@code toAccountId} if recorded by a receiver under version 3 of the rules
+ * @param toAccountId the receiving account
+ * @param amount      in the asset's smallest unit
+ * @param reference   the reference given in the transfer's command, or {@link Long#MIN_VALUE} for none
+ * @param status      the outcome
  */
 @InternalApi
 public record RecordedTransfer(

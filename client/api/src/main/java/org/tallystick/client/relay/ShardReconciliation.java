@@ -25,9 +25,10 @@ import org.tallystick.codecs.entry.ShardTransferReportDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
 
 /**
- * Books the transfers that restored shards have lost, from the other shards' events, and then releases their money. Each step
- * follows from what the shards list, and they reject one that was taken before. So it may be killed at any moment, and run beside
- * relays and other reconciliations. The key must be an operator's, with the role {@code money}. One thread at a time.
+ * Books the transfers that shards have lost in a restore from a backup, using the other shards' events, and then ends
+ * the hold on the restored shards' money. Each step follows from the shards' current state, and a shard rejects a
+ * repeated step. So a reconciliation may be killed at any moment, and may run beside relays and other reconciliations.
+ * The key must be an operator's, with the role {@code money}. The methods block. Not thread-safe.
  */
 @InternalApi
 public final class ShardReconciliation implements AutoCloseable {
@@ -50,12 +51,12 @@ public final class ShardReconciliation implements AutoCloseable {
     }
 
     /**
-     * A transfer, or its outcome, that a shard has lost.
+     * A transfer, or a transfer's outcome, that a shard has lost.
      *
-     * @param shard that has lost it
-     * @param transfer as the other shard has recorded it
-     * @param asset its asset
-     * @param owner of both accounts
+     * @param shard       the shard that has lost the transfer or outcome
+     * @param transfer    the transfer as recorded by the other shard
+     * @param asset       the transferred asset
+     * @param owner       the name of the participant that owns both accounts
      * @param wasInFlight whether the sender has lost only the outcome
      */
     public record Lost(int shard, RecordedTransfer transfer, Asset asset, String owner, boolean wasInFlight) {}
@@ -63,12 +64,12 @@ public final class ShardReconciliation implements AutoCloseable {
     /**
      * What a reconciliation has found and done.
      *
-     * @param lost by direction and number
-     * @param released the shards whose hold it has ended
-     * @param held the shards that still hold their money
-     * @param differences what is still to be booked
-     * @param notes sentences on what else it has changed
-     * @param problems sentences on why it could not finish
+     * @param lost        the lost transfers, by direction and number
+     * @param released    the shards whose hold has been ended
+     * @param held        the shards whose money is still held
+     * @param differences the amounts that remain to be booked
+     * @param notes       messages about other changes that were made
+     * @param problems    messages about why the reconciliation could not finish
      */
     public record Result(
             List<Lost> lost,
@@ -79,14 +80,14 @@ public final class ShardReconciliation implements AutoCloseable {
             List<String> problems) {}
 
     /**
-     * Begins to connect.
+     * Creates a reconciliation, which connects to the shards on first use.
      *
-     * @param shards all of the exchange
-     * @param without those that are not compared, at the operator's risk
-     * @param events of each shard
-     * @param sessionName that no other client uses meanwhile
-     * @param timeout how long a shard may take to connect
-     * @param clock for that
+     * @param shards      all shards of the exchange
+     * @param without     the numbers of the shards to leave out, at the operator's risk
+     * @param events      reads each shard's events
+     * @param sessionName a session name that no other client uses meanwhile
+     * @param timeout     how long a shard may take to connect
+     * @param clock       measures the timeouts
      */
     public ShardReconciliation(
             List<Shard> shards,
@@ -103,12 +104,17 @@ public final class ShardReconciliation implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** {@return what {@link #book} would find} It changes nothing. */
+    /** {@return the lost transfers and problems that {@link #book} would find} This dry run changes nothing. */
     public Result plan() {
         return run(views -> forEachPair(views, (from, to) -> align(from, to, Mode.PLAN)));
     }
 
-    /** {@return what it has booked, and what remains} */
+    /**
+     * Books the lost transfers. If no problem arises, also delivers the transfers in flight to or from held shards, and
+     * ends the holds.
+     *
+     * @return what was booked, and what remains
+     */
     public Result book() {
         return run(views -> {
             register(views);
@@ -131,11 +137,12 @@ public final class ShardReconciliation implements AutoCloseable {
     }
 
     /**
-     * Lists the lost transfers of one direction as differences, and books none. The hold ends once all directions agree, except for participants that owe money.
+     * Records the lost transfers of one direction as {@linkplain TransferDifference differences}, and books none. The
+     * hold ends once all directions agree, except for participants that owe money.
      *
-     * @param fromShard that sends
-     * @param toShard that receives
-     * @return what it has found
+     * @param fromShard the sending shard
+     * @param toShard   the receiving shard
+     * @return what was found
      */
     public Result list(int fromShard, int toShard) {
         return run(views -> {
@@ -150,12 +157,12 @@ public final class ShardReconciliation implements AutoCloseable {
     }
 
     /**
-     * Removes a difference from the list, and moves no money.
+     * Writes off a difference: removes the entry from the shard's list, and moves no money.
      *
-     * @param shard that lists it
-     * @param id on that shard
-     * @return what was written off, or null if it is not listed
-     * @throws IllegalStateException if the shard does not respond, or rejects it
+     * @param shard the shard that lists the difference
+     * @param id    the difference's id on that shard
+     * @return the difference that was written off, or null if none with that id is listed
+     * @throws IllegalStateException if the shard does not respond, or rejects the command
      */
     public TransferDifference writeOff(int shard, long id) {
         sessions.connect(timeout, clock);

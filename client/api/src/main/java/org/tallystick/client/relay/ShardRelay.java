@@ -20,9 +20,9 @@ import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.entry.ShardTransferReportDecoder;
 
 /**
- * Delivers the money that shards send each other, exactly once. It keeps no state of its own, so it may be killed at any
- * moment, and several may run at once. It never waits: a shard that is down holds up only its own transfers. Its key must be
- * an operator's, with the role {@code money}. One thread at a time.
+ * Delivers transfers of money between shards, exactly once. A relay stores no state, so a relay may be killed at any
+ * moment, and several may run at once. {@link #poll} never waits for a shard: an unavailable shard delays only the
+ * transfers to and from that shard. The key must be an operator's, with the role {@code money}. Not thread-safe.
  *
  * <pre>{@code
  * try (ShardRelay relay = new ShardRelay(shards.all())) {
@@ -47,16 +47,17 @@ public final class ShardRelay implements AutoCloseable {
     private long listAtNs;
 
     /**
-     * The transfers from one shard to another.
+     * The status of the transfers from one shard to another.
      *
-     * @param fromShard   that sends
-     * @param toShard     that receives
-     * @param sent        how many there ever were, when the sender last responded
-     * @param underWay    how many of them had not ended then
-     * @param oldestAgeNs of those; 0 without any
-     * @param relayed     how many this relay has ended
-     * @param isOpen      whether both shards respond, and the relay can move money between them
-     * @param problem     why it cannot, although both respond; else null
+     * @param fromShard   the sending shard
+     * @param toShard     the receiving shard
+     * @param sent        the number of transfers ever sent, as of the sender's last response
+     * @param underWay    the number of transfers in flight, as of the sender's last response
+     * @param oldestAgeNs the age of the oldest transfer in flight, in nanoseconds; 0 if there is none
+     * @param relayed     the number of transfers that this relay has completed
+     * @param isOpen      whether both shards respond, and the relay can move money in this direction
+     * @param problem     why no money can move although both shards respond, or that the relay was not given the
+     *                    receiving shard; otherwise null
      */
     public record Route(
             int fromShard,
@@ -67,7 +68,7 @@ public final class ShardRelay implements AutoCloseable {
             long relayed,
             boolean isOpen,
             String problem) {
-        /** {@return whether it waits for the reconciliation of a restored shard} */
+        /** {@return whether this route waits for the reconciliation of a restored shard} */
         public boolean isHeld() {
             return TransferAudit.holdOf(fromShard).equals(problem)
                     || TransferAudit.holdOf(toShard).equals(problem);
@@ -75,20 +76,20 @@ public final class ShardRelay implements AutoCloseable {
     }
 
     /**
-     * Begins to connect.
+     * Creates a relay, which connects to the shards in {@link #poll}.
      *
-     * @param shards between which it relays
+     * @param shards the shards between which to relay
      */
     public ShardRelay(List<Shard> shards) {
         this(shards, () -> "relay-" + ThreadLocalRandom.current().nextInt(SESSION_NAMES), SystemNanoClock.INSTANCE);
     }
 
     /**
-     * Begins to connect.
+     * Creates a relay with the given session names and clock, which connects to the shards in {@link #poll}.
      *
-     * @param shards       between which it relays
-     * @param sessionNames gives a name for each attachment of a session
-     * @param clock        for its pauses and time-outs
+     * @param shards       the shards between which to relay
+     * @param sessionNames supplies a name each time a session is attached
+     * @param clock        measures pauses and timeouts
      */
     public ShardRelay(List<Shard> shards, Supplier<String> sessionNames, NanoClock clock) {
         this.clock = clock;
@@ -101,7 +102,7 @@ public final class ShardRelay implements AutoCloseable {
         }
     }
 
-    /** {@return how much it did} Call it often. */
+    /** {@return the work count of one duty cycle, which queries the shards and advances the transfers} Call often. */
     public int poll() {
         int work = sessions.poll();
         boolean isDue = clock.nanoTime() - listAtNs >= 0;
@@ -118,7 +119,7 @@ public final class ShardRelay implements AutoCloseable {
     }
 
     /**
-     * Rests between polls, and drives exchanges that have no thread.
+     * Idles between polls, and drives any in-process exchange that has no thread.
      *
      * @param work the result of {@link #poll}
      */
@@ -126,7 +127,7 @@ public final class ShardRelay implements AutoCloseable {
         sessions.idle(work);
     }
 
-    /** {@return the routes from each shard that has ever answered, also those to a linked shard that it was not given} */
+    /** {@return the routes from each shard that has ever responded, even to linked shards not given to this relay} */
     public List<Route> routes() {
         List<Route> all = new ArrayList<>();
         for (ShardSession from : sessions.all()) {
@@ -156,7 +157,7 @@ public final class ShardRelay implements AutoCloseable {
                 isReached ? route.problem() : problem);
     }
 
-    /** {@return a sentence for each shard that it cannot use now, by the shard's number} */
+    /** {@return the reason why each unavailable shard cannot be used now, keyed by shard number} */
     public SortedMap<Integer, String> away() {
         SortedMap<Integer, String> away = new TreeMap<>();
         sessions.all().stream()
@@ -166,18 +167,18 @@ public final class ShardRelay implements AutoCloseable {
     }
 
     /**
-     * {@return whether a shard answers, but does not take this key or is not that shard}
+     * {@return whether a shard responds, but rejects the relay's key or has another shard number}
      *
-     * @param shard its number
+     * @param shard the number of a shard given to this relay
      */
     public boolean isRefusedBy(int shard) {
         return sessions.get(shard).isRefused();
     }
 
     /**
-     * {@return whether a shard takes this key, but not as that of a relay}
+     * {@return whether a shard accepts the relay's key, but does not authorize the key to relay}
      *
-     * @param shard its number
+     * @param shard the number of a shard given to this relay
      */
     public boolean isForbiddenBy(int shard) {
         return sessions.get(shard).isForbidden()

@@ -17,8 +17,9 @@ import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
- * Adds up the transfers between shards: for each asset and pair, sent = received + returned + in flight. The result is
- * right while money moves, too. The key must be of a participant that sees all accounts. One thread at a time.
+ * Checks the transfers between shards: for each asset and direction, sent = received + returned + in flight. The result
+ * is correct even while money moves. The key must belong to a participant that sees all accounts. The methods block.
+ * Not thread-safe.
  */
 @InternalApi
 public final class TransferAudit implements AutoCloseable {
@@ -29,19 +30,19 @@ public final class TransferAudit implements AutoCloseable {
     /**
      * What an audit found.
      *
-     * @param sums     by sender, receiver and asset
-     * @param problems sentences on what does not add up, and on transfers that cannot move
-     * @param away     a sentence for each shard that could not be read
+     * @param sums     the totals by sender, receiver and asset
+     * @param problems messages about totals that do not add up, and about transfers that cannot move
+     * @param away     a message for each shard that could not be read
      */
     public record Result(List<TransferSums> sums, List<String> problems, List<String> away) {}
 
     /**
-     * Begins to connect.
+     * Creates an audit, which connects to the shards on first use.
      *
-     * @param shards      all of the exchange
-     * @param sessionName that no other client uses meanwhile
+     * @param shards      all shards of the exchange
+     * @param sessionName a session name that no other client uses meanwhile
      * @param timeout     how long a shard may take to connect
-     * @param clock       for that
+     * @param clock       measures the timeouts
      */
     public TransferAudit(List<Shard> shards, String sessionName, Duration timeout, NanoClock clock) {
         sessions = new ShardSessions(shards, () -> sessionName, clock);
@@ -50,15 +51,15 @@ public final class TransferAudit implements AutoCloseable {
     }
 
     /**
-     * {@return the sentence for a shard that holds its money}
+     * {@return the message that a restored shard's money is held until a reconciliation}
      *
-     * @param shard its number
+     * @param shard the shard's number
      */
     public static String holdOf(int shard) {
         return "Shard " + shard + " was restored, and holds its money until you run 'tally shards reconcile'.";
     }
 
-    /** {@return the sums and the problems} It changes nothing. */
+    /** {@return the totals and problems found by reading all shards} Changes nothing. */
     public Result read() {
         sessions.connect(timeout, clock);
         // No moment is common to two shards, so each sender is read before and after its receivers.
@@ -115,15 +116,16 @@ public final class TransferAudit implements AutoCloseable {
 
     /**
      * Lets the transfers from one shard to another resume after one of the two was restored or replaced. The receiver
-     * then expects the sender's oldest transfer in flight, and their sums restart. It books nothing: the
-     * {@linkplain TransferSums#excess excess} is for the operator to correct, and under version 4 of the rules it stays
-     * listed. A shard that holds its money needs {@link ShardReconciliation} instead. The key needs the role
+     * then expects the sender's oldest transfer in flight, and the totals restart. Books nothing: the operator must
+     * correct the {@linkplain TransferSums#excess excess}, which stays listed as a difference from version 4 of the
+     * rules on. A shard whose money is held needs {@link ShardReconciliation} instead. The key needs the role
      * {@code money}.
      *
-     * @param fromShard that sends
-     * @param toShard   that receives
-     * @return false where the two agree, and nothing was changed
-     * @throws IllegalStateException if one of them does not respond, or rejects the command
+     * @param fromShard the sending shard
+     * @param toShard   the receiving shard
+     * @return false if the two shards agree, so that no reset was needed
+     * @throws IllegalArgumentException unless the numbers name two different shards of this audit
+     * @throws IllegalStateException if either shard does not respond, is held, or rejects the command
      */
     public boolean reset(int fromShard, int toShard) {
         ShardSession from = sessions.get(fromShard);

@@ -7,14 +7,14 @@ import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.entry.ListedDifferenceDecoder;
 
 /**
- * What remains to be booked of lost transfers.
+ * An amount that remains to be booked after transfers between shards were lost.
  *
- * @param shard that lists it
- * @param id on that shard
- * @param asset its asset
- * @param accountId 0 if a reset has left it, so that the accounts are unknown
- * @param owner of the account, or the label of the reset
- * @param excess what exists twice, and the account owes; negative for what is missing
+ * @param shard     the shard that lists the difference
+ * @param id        the difference's id on that shard
+ * @param asset     the asset of {@code excess}
+ * @param accountId the affected account; 0 if {@link TransferAudit#reset} left the difference, so that none is known
+ * @param owner     the name of the account's owner, or the label of the reset
+ * @param excess    positive for money that exists twice and that the account owes; negative for missing money
  */
 @InternalApi
 public record TransferDifference(int shard, long id, Asset asset, int accountId, String owner, BigDecimal excess) {
@@ -30,7 +30,7 @@ public record TransferDifference(int shard, long id, Asset asset, int accountId,
                 asset.amount(excess));
     }
 
-    /** {@return the difference and what to do about it, in sentences} */
+    /** {@return a message for the operator that describes the difference and how to resolve it} */
     public String text() {
         String name = shard + ":" + id;
         boolean isDebt = excess.signum() > 0;

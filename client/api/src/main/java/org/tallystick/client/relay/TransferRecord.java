@@ -14,7 +14,10 @@ import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.ShardTransferEndedDecoder;
 import org.tallystick.codecs.events.ShardTransferTakenDecoder;
 
-/** Collects from a shard's events the transfers that another shard has lost. The events may come in any order, and repeatedly. */
+/**
+ * Collects, from one shard's events, the transfers that another shard has lost. The events may arrive in any order, and
+ * repeatedly.
+ */
 @InternalApi
 public final class TransferRecord implements EventHandler {
     private final ShardView witness;
@@ -26,13 +29,14 @@ public final class TransferRecord implements EventHandler {
     private final NavigableMap<Long, Found> found = new TreeMap<>();
     private final Map<Integer, Integer> closedAccounts = new HashMap<>();
 
-    /** Reads the events of a shard's present history. */
+    /** Reads the events of a shard's current history. */
     @FunctionalInterface
     public interface Source {
         /**
-         * Hands the record the events of its shard, of the topics money and accounts. It may start with the newest, and stop once the record is complete.
+         * Passes the events of {@link TransferRecord#shard()} to the record, at least the topics money and accounts.
+         * May start with the newest events, and stop once {@link TransferRecord#isComplete()} is true.
          *
-         * @param record that names the shard
+         * @param record names the shard, and receives the events
          */
         void read(TransferRecord record);
     }
@@ -49,17 +53,17 @@ public final class TransferRecord implements EventHandler {
         last = Math.max(ended, taken);
     }
 
-    /** {@return the shard whose events it needs} */
+    /** {@return the number of the shard whose events this record needs} */
     public int shard() {
         return witness.shard();
     }
 
-    /** {@return the newest event that it may need} */
+    /** {@return the sequence number of the newest event that this record may need} */
     public long lastSeq() {
         return witness.eventSeq();
     }
 
-    /** {@return whether it has all lost transfers} */
+    /** {@return whether all lost transfers have been found} */
     public boolean isComplete() {
         return found.size() == last - first + 1;
     }

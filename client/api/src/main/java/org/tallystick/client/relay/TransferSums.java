@@ -5,15 +5,15 @@ import org.tallystick.client.clearing.Asset;
 import org.tallystick.codecs.InternalApi;
 
 /**
- * What of one asset has moved from one shard to another. The amounts have the decimals of the asset.
+ * The totals of one asset's transfers from one shard to another. The amounts have the decimals of the asset.
  *
- * @param asset     as the sender knows it
- * @param fromShard that sends
- * @param toShard   that receives
- * @param sent      says the sender
- * @param received  says the receiver; null where it did not respond
- * @param returned  because the receiver could not book it
- * @param underWay  neither received nor returned yet
+ * @param asset     the asset as defined on the sending shard, or on the receiving shard if the sender lacks the asset
+ * @param fromShard the sending shard
+ * @param toShard   the receiving shard
+ * @param sent      the total sent, according to the sender
+ * @param received  the total received, according to the receiver; null if the receiver did not respond
+ * @param returned  the total that came back because the receiver could not book the transfers
+ * @param underWay  the total in flight: neither received nor returned yet
  */
 @InternalApi
 public record TransferSums(
@@ -25,7 +25,7 @@ public record TransferSums(
         BigDecimal returned,
         BigDecimal underWay) {
 
-    /** {@return the money that exists twice; negative for money that is lost; 0 where it adds up, or cannot be known} */
+    /** {@return the amount that exists twice; negative if money is lost; 0 if the totals add up or one is unknown} */
     public BigDecimal excess() {
         return received == null
                 ? asset.amount(0)

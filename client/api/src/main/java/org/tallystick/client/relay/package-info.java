@@ -1,2 +1,2 @@
-/** Money between shards: the relay that delivers it, and the audit that adds it up. */
+/** Internal tools that deliver, audit and reconcile transfers of money between the shards of an exchange. */
 package org.tallystick.client.relay;
