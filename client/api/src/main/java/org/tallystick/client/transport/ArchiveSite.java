@@ -9,7 +9,7 @@ import org.tallystick.client.access.Takeovers;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.keys.StatedSite;
 
-/** Asks a node's archive for its site, so that a reader takes no event from an old one. */
+/** Asks a node's archive for the node's site, so that a reader accepts no event from a site that was taken over. */
 @InternalApi
 public final class ArchiveSite {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
@@ -22,7 +22,10 @@ public final class ArchiveSite {
         check = new SiteCheck(seen);
     }
 
-    /** Waits for the answers, and throws if the node is refused. The cluster is that of its challenge, or 0. */
+    /**
+     * Queries the archive, blocking until answered, and throws if the node's site is refused. {@code clusterId} comes
+     * from the node's logon challenge, or is 0 if unknown.
+     */
     public void ask(AeronArchive archive, long clusterId, long nowNs) {
         long answer = search(archive, StatedSite.ASK_WORD);
         boolean isStated = answer != Aeron.NULL_VALUE;
@@ -41,12 +44,12 @@ public final class ArchiveSite {
         return archive.findLastMatchingRecording(0, "site", StatedSite.STREAM_ID, question);
     }
 
-    /** Whether the node that is being read must be asked again. */
+    /** Returns whether {@link #ask} must be repeated for the node that is being read. */
     public boolean isDue(long nowNs) {
         return check.isOvertaken() || isStarting && nowNs - askedNs >= INTERVAL_NS;
     }
 
-    /** Of the last node that has answered, or null. */
+    /** Returns why the last node that answered was refused; null if that node was admitted or is still starting. */
     public OutdatedSiteException refusal() {
         return isStarting ? null : check.refusal();
     }

@@ -7,7 +7,9 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.bundle.BundleWriter;
 import org.tallystick.codecs.internal.CommandBundler;
 
-/** Sends the messages of a connection in order, and packs the commands into bundles while collecting is switched on. */
+/**
+ * Sends a connection's messages in order, and packs the commands between {@link #begin} and {@link #end} into bundles.
+ */
 @InternalApi
 public final class BundlingSender {
     /** So many messages in a row without a word from the exchange mean that it is behind, and that more would only queue. */
@@ -40,22 +42,22 @@ public final class BundlingSender {
         this.link = link;
     }
 
-    /** Says whether the exchange takes bundles. */
+    /** Sets whether the exchange accepts bundles. */
     public void areTaken(boolean takesBundles) {
         isTaken = takesBundles;
     }
 
-    /** Says whether the exchange takes rows. */
+    /** Sets whether the exchange accepts bundles in the compact row encoding. */
     public void areRowsTaken(boolean takesRows) {
         bundle.rows(takesRows);
     }
 
-    /** Says whether it takes marked orders in them. */
+    /** Sets whether the exchange accepts orders flagged {@code mmp} or {@code keepOnDisconnect} as rows. */
     public void areMarkedRowsTaken(boolean takesMarks) {
         bundle.markedRows(takesMarks);
     }
 
-    /** Returns false if it was collecting already. */
+    /** Starts collecting commands into a bundle. Returns false if collecting had already started. */
     public boolean begin() {
         boolean isFirst = !isCollecting;
         isCollecting = true;
@@ -63,7 +65,7 @@ public final class BundlingSender {
         return isFirst;
     }
 
-    /** Sends what it has collected. What the link does not take now stays, and leaves before anything else. */
+    /** Stops collecting, and sends the bundle. A back-pressured bundle is kept, and sent before any later message. */
     public void end() {
         isCollecting = false;
         flush();
@@ -71,8 +73,9 @@ public final class BundlingSender {
     }
 
     /**
-     * The same within a poll, which comes again. While the exchange is behind, what was collected waits for its next word, for a
-     * millisecond at most. So the bundles grow with the load, and the exchange catches up.
+     * Stops collecting like {@link #end}, for a caller that will poll again. While the exchange is behind, the bundle
+     * is held until the exchange's next message, for at most a millisecond. So bundles grow with the load, and the
+     * exchange catches up.
      */
     public void endInPoll(long nowNs) {
         isCollecting = false;
@@ -87,18 +90,21 @@ public final class BundlingSender {
         link.endBatch();
     }
 
-    /** The session of the next command has so many in flight. The bundle waits only if all its commands would queue. */
+    /**
+     * Notes how many commands the next command's session has in flight. A bundle is held for that reason only if every
+     * command in the bundle would queue.
+     */
     public void onInFlight(long commands) {
         ahead = ahead >= BACKLOG || bundle.count() == 0 ? commands : 0;
     }
 
-    /** The exchange has sent something. */
+    /** Notes that a message from the exchange has arrived. */
     public void onHeard() {
         unheard = 0;
         ahead -= MessageLimits.MAX_BUNDLE_COUNT;
     }
 
-    /** Sends or collects a sequenced message; returns a positive number, or a negative result of {@link ExchangeSession}. */
+    /** Sends or collects a sequenced message. Returns a positive number, or a negative {@link ExchangeSession} code. */
     public long offerCommand(DirectBuffer buffer, int offset, int length) {
         if (!isTaken || isLeaderMissing) {
             return offer(buffer, offset, length);
@@ -122,13 +128,13 @@ public final class BundlingSender {
         return offer(wrapped, 0, wrapped.capacity());
     }
 
-    /** Sends a message alone, behind those that were collected. */
+    /** Sends a message unbundled, after any collected commands. Returns a result like {@link #offerCommand}. */
     public long offer(DirectBuffer buffer, int offset, int length) {
         long result = flush();
         return result < 0 ? result : send(buffer, offset, length);
     }
 
-    /** Forgets what it has collected, as if that were lost on its way: sessions resend it, unless it has become too old. */
+    /** Drops the collected commands as if lost in transit. Sessions resend each command that is not too old. */
     public void discard() {
         isHolding = false;
         bundle.clear();

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.tallystick.codecs.InternalApi;
 
-/** The {@code host:port} of a feed process. */
+/** Validates and resolves the {@code host:port} address of a feed process. */
 @InternalApi
 public final class FeedAddress {
     private FeedAddress() {}
 
-    /** Throws an {@link IllegalArgumentException} for any other text. */
+    /** Throws an {@link IllegalArgumentException} unless the address is {@code host:port}, with a port up to 65535. */
     public static void check(String address) {
         if (!address.matches("[^\\s|,]+:[1-9]\\d{0,4}") || portOf(address) > Character.MAX_VALUE) {
             throw new IllegalArgumentException("'" + address + "' is not host:port");

@@ -11,7 +11,7 @@ import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderRequestEncoder;
 
-/** A request whose response is one frame. It asks the feed processes in turn until one responds, each once. */
+/** A request with a one-frame response, sent to each feed process in turn, once, until one responds. */
 @InternalApi
 public final class FeedQuestion implements AutoCloseable {
     private final EventStreamConfig config;
@@ -34,7 +34,7 @@ public final class FeedQuestion implements AutoCloseable {
         routes = new FeedRoutes(config, new SiteCheck(seen));
     }
 
-    /** Returns how much was done. */
+    /** Advances the request without blocking, and returns the work count. */
     public int poll() {
         if (isDone()) {
             return 0;
@@ -69,7 +69,7 @@ public final class FeedQuestion implements AutoCloseable {
         }
     }
 
-    /** Polls until it is done, and returns the {@link #answer}. */
+    /** Blocks until {@link #isDone} or an interrupt, and returns the {@link #answer}, which may be null. */
     public byte[] await() {
         while (!isDone() && !Thread.currentThread().isInterrupted()) {
             config.idle().idle(poll());
@@ -81,22 +81,22 @@ public final class FeedQuestion implements AutoCloseable {
         return answer != null || refusal != null || feed == routes.count();
     }
 
-    /** Null if no feed process has responded. */
+    /** Returns the response's payload, or null if no feed process has responded. */
     public byte[] answer() {
         return answer;
     }
 
-    /** Null unless a feed process has rejected the key. */
+    /** Returns the rejection of the client's key, or null if there was none. */
     public AccessRefusedException refusal() {
         return refusal;
     }
 
-    /** Where the longest history begins, among the feeds that have too little of it; else 0. */
+    /** Returns the oldest event number kept by any feed process whose history was too short; 0 if none was. */
     public long oldestSeq() {
         return oldestSeq;
     }
 
-    /** Why each feed gave no response. */
+    /** Returns a message that says why each feed process gave no response. */
     public String failures() {
         return failures.toString();
     }

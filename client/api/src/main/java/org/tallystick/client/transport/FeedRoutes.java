@@ -11,7 +11,7 @@ import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.feed.ReaderRequestEncoder;
 import org.tallystick.codecs.gateway.GatewayService;
 
-/** The ways to the feed processes, which a reader takes in turn: to each one directly, or to each one through each gateway. */
+/** The routes that a reader tries in turn: to each feed process directly, or to each one through each gateway. */
 @InternalApi
 public final class FeedRoutes {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -39,12 +39,12 @@ public final class FeedRoutes {
         hosts = gateways == null ? config.feeds() : gateways.address.hosts();
     }
 
-    /** It grows when a gateway reports how many feed processes it knows. */
+    /** Returns the number of routes, which grows when a gateway reports how many feed processes are available. */
     public int count() {
         return hosts.size() * feedsOfHost;
     }
 
-    /** The {@code host:port} whose turn it is. */
+    /** Returns the {@code host:port} of the current route's feed process or gateway. */
     public String current() {
         return hosts.get(route % hosts.size());
     }
@@ -71,7 +71,7 @@ public final class FeedRoutes {
         feedsOfHost = Math.max(feedsOfHost, count);
     }
 
-    /** The present way has brought the state of a cluster. Throws if another one is pinned. */
+    /** Notes that the current route has delivered a snapshot. Throws if a gateway serves an unexpected cluster. */
     public void onState(LongSupplier clusterId) throws IOException {
         if (gateways != null) {
             gateways.address.checkCluster(clusterId.getAsLong());
@@ -79,7 +79,7 @@ public final class FeedRoutes {
         }
     }
 
-    /** Switches to the next route. Returns what ends the reader, or null if it should continue. */
+    /** Switches to the next route. Returns the exception that ends the reader, or null if the reader should retry. */
     public RuntimeException onFailure(IOException cause) {
         route = (route + 1) % count();
         attemptNs = System.nanoTime() + (route == 0 ? RETRY_NS : 0);

@@ -20,10 +20,10 @@ import org.tallystick.codecs.feed.ReaderRequestEncoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.feed.ReportsRequestEncoder;
 
-/** Reads one gap in a session's reports from the feed processes, which it asks in turn. It never waits. */
+/** Recovers one gap in a session's reports by asking the feed processes in turn. Never blocks. */
 @InternalApi
 public final class GapReader implements AutoCloseable {
-    /** Result of {@link #poll}. */
+    /** The result of {@link #poll} while no report is available yet. */
     public static final long NOT_YET = 0;
 
     private static final int RECORD = OwnRecordDecoder.BLOCK_LENGTH;
@@ -65,14 +65,17 @@ public final class GapReader implements AutoCloseable {
 
     /** The session whose reports are missing. */
     public interface Gap {
-        /** Sets the session, and what is known of it. */
+        /** Writes the session's id, and how far the session is known to have got, into the request. */
         void describe(ReportsRequestEncoder request);
 
-        /** A feed process has no event that counts the session's reports up to this number. An attachment makes one. */
+        /**
+         * Called if a feed process has no event yet that counts the session's reports up to {@code toReportSeq}.
+         * Attaching the session again produces such an event.
+         */
         void onUncounted(long toReportSeq);
     }
 
-    /** For the reports below {@code to}. It gives up after the timeout without any. */
+    /** Creates a reader of the reports numbered below {@code to}, which gives up after a timeout without a report. */
     public GapReader(EventStreamConfig config, Duration timeout, Gap gap, long to, Takeovers seen) {
         routes = new FeedRoutes(config.timeout(SILENCE), new SiteCheck(seen));
         timeoutNs = timeout.toNanos();
@@ -81,19 +84,22 @@ public final class GapReader implements AutoCloseable {
         leastGone = to;
     }
 
-    /** The number after the gap. */
+    /** Returns the first report number after the gap. */
     public long end() {
         return to;
     }
 
-    /** No history has answered for the lost reports below this number. A history has skipped any later ones. */
+    /**
+     * Returns the report number below which lost reports are covered by no feed process's history. Any later lost
+     * report was skipped by a history that does cover the number.
+     */
     public long uncoveredBelow() {
         return uncoveredBelow;
     }
 
     /**
-     * Returns the first number from {@code from} on that is not lost, or {@link #NOT_YET}. Unless that is the {@link #end},
-     * {@link #take} has its report.
+     * Returns the first report number from {@code from} on that is not lost, or {@link #NOT_YET}. Unless that number is
+     * the {@link #end}, {@link #take} returns the report.
      */
     public long poll(long from) {
         try {
@@ -110,7 +116,7 @@ public final class GapReader implements AutoCloseable {
         return NOT_YET;
     }
 
-    /** The report at hand, alone in its buffer, until the next poll. */
+    /** Consumes and returns the report that {@link #poll} found. The buffer is valid until the next poll. */
     public DirectBuffer take() {
         at += RECORD + report.capacity();
         waitedNs = 0;

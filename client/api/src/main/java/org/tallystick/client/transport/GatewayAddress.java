@@ -16,13 +16,14 @@ import java.util.stream.Stream;
 import org.tallystick.codecs.InternalApi;
 
 /**
- * Binary gateways, and what a client expects of them. Configurations carry its {@link #channel} in place of an Aeron channel.
+ * The addresses of binary gateways, with the certificates, cluster and shard that a client expects. Configurations
+ * carry the text of {@link #channel} in place of an Aeron channel.
  *
- * @param isTls false for plain TCP
- * @param hosts {@code host:port} of each
- * @param trust certificates in PEM; null for the system's
- * @param clusterId 0 for any
- * @param shard of a reader; a connection's is in its configuration
+ * @param isTls     false for plain TCP
+ * @param hosts     the {@code host:port} of each gateway
+ * @param trust     a PEM file of trusted certificates; null for the system's trust store
+ * @param clusterId the expected cluster; 0 for any
+ * @param shard     the shard that a reader asks for, -1 for any; an order connection uses its configuration's shard
  */
 @InternalApi
 public record GatewayAddress(boolean isTls, List<String> hosts, Path trust, long clusterId, int shard) {
@@ -37,7 +38,10 @@ public record GatewayAddress(boolean isTls, List<String> hosts, Path trust, long
         return channel.startsWith(TLS) || channel.startsWith(TCP);
     }
 
-    /** Reads what a user wrote, or throws an {@link IllegalArgumentException}. Each host may repeat the scheme. */
+    /**
+     * Parses {@code tls://HOST:PORT,...} or {@code tcp://HOST:PORT,...}, or throws an {@link IllegalArgumentException}.
+     * Each host may repeat the scheme. The default port is 9880.
+     */
     public static GatewayAddress parse(String text) {
         String lower = text.strip().toLowerCase(Locale.ROOT);
         if (!isOne(lower)) {
@@ -79,7 +83,7 @@ public record GatewayAddress(boolean isTls, List<String> hosts, Path trust, long
         return new IllegalArgumentException("'" + text + "' is not the address of a binary gateway: " + why);
     }
 
-    /** Reads a {@link #channel}, or a bare address. */
+    /** Parses the text of {@link #channel}, or a bare address as {@link #parse} does. */
     public static GatewayAddress ofChannel(String channel) {
         Matcher parts = CHANNEL.matcher(channel);
         if (!parts.matches()) {
@@ -97,7 +101,7 @@ public record GatewayAddress(boolean isTls, List<String> hosts, Path trust, long
         return new GatewayAddress(isTls, hosts, newTrust, newClusterId, newShard);
     }
 
-    /** The same channels, where those to gateways ask for this shard. */
+    /** Returns a copy of the list in which each gateway channel asks for the shard {@code number}. */
     public static List<String> withShard(List<String> channels, int number) {
         return channels.stream()
                 .map(each -> isOne(each) ? ofChannel(each).withShard(number).channel() : each)
@@ -113,7 +117,7 @@ public record GatewayAddress(boolean isTls, List<String> hosts, Path trust, long
                 + clusterId + "&shard=" + shard;
     }
 
-    /** Throws if another cluster is pinned. */
+    /** Throws if a particular cluster is expected, and {@code found} is the id of another. */
     public void checkCluster(long found) throws IOException {
         if (clusterId != 0 && found != clusterId) {
             throw GatewayFailure.misconfigured(

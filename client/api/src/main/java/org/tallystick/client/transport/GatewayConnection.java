@@ -32,10 +32,13 @@ import org.tallystick.codecs.internal.GatewayFrames;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.types.RejectReason;
 
-/** One connection to one binary gateway: logon, heartbeats and frames, for any service. Every end is an {@link IOException}. */
+/**
+ * One connection to one binary gateway: logon, heartbeats and frames, for any service. Any loss of the connection is
+ * reported as an {@link IOException}.
+ */
 @InternalApi
 public final class GatewayConnection implements AutoCloseable {
-    /** What its owner has to know. */
+    /** The kinds of event that {@link GatewayConnection#poll} reports. */
     public enum Event {
         CONNECTED,
         MESSAGE,
@@ -118,7 +121,7 @@ public final class GatewayConnection implements AutoCloseable {
                         .limit());
     }
 
-    /** The next event, for which it reads the socket at most once; null if there is none. */
+    /** Returns the next event, or null if there is none. Reads the socket at most once, without blocking. */
     public Event poll(long nowNs) throws IOException {
         // A pause of the client counts as one second.
         silentNs += Math.min(nowNs - polledNs, GatewayFrames.HEARTBEAT_NS);
@@ -158,7 +161,7 @@ public final class GatewayConnection implements AutoCloseable {
         }
     }
 
-    /** The next event among the bytes that were read already, or null. */
+    /** Returns the next event among the bytes already read, or null. */
     public Event next() throws IOException {
         Event event = null;
         while (event == null && in.next()) {
@@ -238,7 +241,7 @@ public final class GatewayConnection implements AutoCloseable {
                 });
     }
 
-    /** The message of the last event, until the next poll. */
+    /** Returns the message of the last event, valid until the next {@link #poll} or {@link #next}. */
     public DirectBuffer message() {
         return in.message;
     }

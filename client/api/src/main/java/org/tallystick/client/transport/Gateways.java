@@ -13,7 +13,7 @@ import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.gateway.GatewayService;
 import org.tallystick.codecs.types.RejectReason;
 
-/** Decides which gateway a client tries next, when, and whether there is still hope. It pauses only after all have failed. */
+/** Decides which gateway a client tries next, when, and whether to give up. Pauses only after all have failed. */
 @InternalApi
 public final class Gateways {
     public final GatewayAddress address;
@@ -38,7 +38,7 @@ public final class Gateways {
         delayNs = policy.minDelay().toNanos();
     }
 
-    /** The {@code host:port} whose turn it is. */
+    /** Returns the {@code host:port} of the gateway that is in use, or is tried next. */
     public String current() {
         return address.hosts().get((int) (turn % count()));
     }
@@ -60,14 +60,14 @@ public final class Gateways {
                 new GatewayConnection.Logon(GatewayService.PUBLIC_FEED, null, "", 0, new byte[0], policy.attempt()));
     }
 
-    /** The present gateway has given what the client came for. */
+    /** Notes that the current gateway has provided the requested service. */
     public void onServed(long nowNs) {
         hasBeenServed = true;
         isServed = true;
         servedNs = nowNs;
     }
 
-    /** Turns to the next gateway. Returns what ends the client, or null if it should continue. */
+    /** Switches to the next gateway. Returns the exception that ends the client, or null if the client should retry. */
     public RuntimeException onFailure(IOException cause, long nowNs) {
         GatewayFailure failure = cause instanceof GatewayFailure known
                 ? known
@@ -145,7 +145,7 @@ public final class Gateways {
                 && failures.values().stream().anyMatch(failure -> failure.kind == GatewayFailure.Kind.FULL);
     }
 
-    /** Why the client is not served. */
+    /** Returns a message with each gateway's last failure, or that the current gateway has not answered yet. */
     public String obstacle() {
         StringJoiner all = new StringJoiner("; ").setEmptyValue("gateway " + current() + " has not answered yet");
         failures.forEach((host, failure) -> all.add("gateway " + host + ": " + failure.getMessage()));

@@ -7,12 +7,15 @@ import java.util.function.Supplier;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.internal.Daemons;
 
-/** Looks a host up on a thread of its own: a name server can take seconds, and a poll never waits. */
+/** Resolves host names on a separate thread, because a name server can take seconds and a poll must not block. */
 @InternalApi
 public final class HostLookup {
     private HostLookup() {}
 
-    /** The answer is unresolved where the name has no address. It is there at once where no name server is needed. */
+    /**
+     * Starts resolving {@code host:port}. The result is an unresolved address if the name is unknown. For an IP address
+     * or {@code localhost}, the future is already complete.
+     */
     public static CompletableFuture<InetSocketAddress> of(String hostAndPort) {
         return lookUp(hostAndPort, () -> FeedAddress.resolve(hostAndPort));
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.codecs.InternalApi;
 
-/** Finds this machine's address on the route to the first member that has one. Nothing is sent, and nothing waits. */
+/** Finds this machine's address on the route to a cluster member. Sends nothing to the member, and never blocks. */
 @InternalApi
 public final class OwnAddress {
     /** A response channel whose address is found when it is first needed. */
@@ -23,12 +23,12 @@ public final class OwnAddress {
     private Exception failure;
     private String found;
 
-    /** Each member is {@code host:port}. */
+    /** Creates a lookup for cluster members given as {@code host:port}. */
     public OwnAddress(List<String> members) {
         this.members = members;
     }
 
-    /** Of members that are named by Aeron's channels. */
+    /** Returns a lookup for the cluster members at the endpoints of the given Aeron channels. */
     public static OwnAddress ofChannels(List<String> channels) {
         return new OwnAddress(channels.stream()
                 .map(channel -> ChannelUri.parse(channel).get(CommonContext.ENDPOINT_PARAM_NAME))
@@ -36,9 +36,9 @@ public final class OwnAddress {
     }
 
     /**
-     * The response channel; null while names are being looked up.
+     * Returns an Aeron response channel with this machine's address; null while host names are being resolved.
      *
-     * @throws AeronException where no member has a name and a route; the next call asks again
+     * @throws AeronException if no member's host both resolves and has a route; the next call tries again
      */
     public String poll() {
         if (found == null && lookups.isEmpty()) {
@@ -57,7 +57,7 @@ public final class OwnAddress {
         return found;
     }
 
-    /** Says that no member can be reached. */
+    /** Returns the error message for the case that none of the members can be reached. */
     public static String unknown(List<?> members) {
         return "none of the hosts of " + members + " is known and has a route";
     }

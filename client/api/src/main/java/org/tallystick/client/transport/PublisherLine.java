@@ -13,7 +13,10 @@ import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.tallystick.codecs.InternalApi;
 
-/** Both streams of one publisher of the public feed. Snapshots are subscribed to only while needed, because they cost it time. */
+/**
+ * Subscribes to the updates and snapshots of one publisher of the public feed. Snapshots are subscribed to only while
+ * needed, because building a snapshot costs the publisher time.
+ */
 @InternalApi
 public final class PublisherLine implements AutoCloseable {
     public static final int UPDATE_STREAM_ID = 7140;
@@ -31,7 +34,7 @@ public final class PublisherLine implements AutoCloseable {
     private Subscription snapshotStream;
     private FragmentHandler onSnapshot;
 
-    /** Each subscription to snapshots gets a new collector. */
+    /** Creates a line that takes a new handler from {@code collectors} for each subscription to snapshots. */
     public PublisherLine(
             Aeron aeron, String channel, ControlledFragmentHandler onUpdate, Supplier<FragmentHandler> collectors) {
         this.aeron = aeron;

@@ -19,12 +19,12 @@ import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.internal.Sleeper;
 
 /**
- * One request to a feed process, directly or through a gateway: it proves the key, and hands over the response's
- * frames. It never waits.
+ * One request to a feed process, directly or through a gateway. Authenticates with the client's key, and returns the
+ * frames of the response. Never blocks.
  */
 @InternalApi
 public final class ReaderLink implements AutoCloseable {
-    /** The longest content that a reader accepts. */
+    /** The length in bytes of the longest frame payload that a reader accepts. */
     public static final int MAX_FRAME_LENGTH = 1 << 30;
 
     private static final int PREFIX = ReaderPrefixDecoder.BLOCK_LENGTH;
@@ -64,7 +64,7 @@ public final class ReaderLink implements AutoCloseable {
         return this;
     }
 
-    /** A request for the newest snapshot, without any past. */
+    /** Returns a new request of the given kind, preset to ask for the newest snapshot and no past events. */
     public static ReaderRequestEncoder request(ReaderRequestKind kind) {
         // Released feeds take no longer request, so the version travels in a field that they ignore for a view.
         boolean isOfView = kind == ReaderRequestKind.FOLLOW || kind == ReaderRequestKind.ORDER;
@@ -77,7 +77,7 @@ public final class ReaderLink implements AutoCloseable {
                 .clOrdId(ReaderRequestEncoder.clOrdIdNullValue());
     }
 
-    /** The bytes of a frame, for either side. */
+    /** Returns an encoded frame, prefix included, for a reader or a feed process to send. */
     public static ByteBuffer frame(ReaderFrame kind, byte[] content) {
         return newBuffer(PREFIX + content.length)
                 .put(prefix(kind, content.length))
@@ -85,7 +85,7 @@ public final class ReaderLink implements AutoCloseable {
                 .flip();
     }
 
-    /** The bytes before a frame's content. */
+    /** Returns the encoded prefix of a frame whose payload has {@code length} bytes. */
     public static ByteBuffer prefix(ReaderFrame kind, int length) {
         return newBuffer(PREFIX).putInt(length).put((byte) kind.value()).flip();
     }
@@ -95,10 +95,10 @@ public final class ReaderLink implements AutoCloseable {
     }
 
     /**
-     * The kind of the next frame, whose bytes are in {@link #payload}; null while there is none.
+     * Returns the kind of the next frame, whose bytes are in {@link #payload}; null while there is none.
      *
-     * @throws IOException where this feed process cannot respond, is silent or is gone
-     * @throws AccessRefusedException if it rejects the key
+     * @throws IOException if the feed process cannot answer, times out or has disconnected
+     * @throws AccessRefusedException if the feed process rejects the key
      */
     public ReaderFrame poll() throws IOException {
         ReaderFrame kind = next();
@@ -182,7 +182,7 @@ public final class ReaderLink implements AutoCloseable {
         return ReaderFrame.get((short) kind);
     }
 
-    /** Of the last frame, until the next poll. */
+    /** Returns the payload of the last frame, valid until the next {@link #poll}. */
     public DirectBuffer payload() {
         return payload;
     }
@@ -193,7 +193,7 @@ public final class ReaderLink implements AutoCloseable {
         return bytes;
     }
 
-    /** Whether a part of a frame has come, so that the caller should not rest. */
+    /** Returns whether part of a frame has arrived, so that the caller should not idle. */
     public boolean isReceiving() {
         return in.hasRemaining();
     }

@@ -2,21 +2,24 @@ package org.tallystick.client.transport;
 
 import org.tallystick.codecs.InternalApi;
 
-/** The remote client for which a gateway holds an {@link AeronClusterLink}. It has the key, and sets the pace. */
+/**
+ * The remote client on whose behalf a gateway holds an {@link AeronClusterLink}. The client, not the gateway, has the
+ * key and controls the flow of messages.
+ */
 @InternalApi
 public interface RelayedClient {
-    /** Its credentials. */
+    /** Returns the client's encoded credentials, which open the logon. */
     byte[] hello();
 
-    /** Its response channel, derived from the configured one. */
+    /** Returns the client's Aeron response channel, derived from the configured one. */
     String egressChannel(String configured);
 
-    /** The leader has sent a challenge or a rejection. */
+    /** Receives a challenge or a rejection that the leader has sent for the client. */
     void onChallenge(byte[] challenge);
 
-    /** Its answer to the last challenge; null until that has come. */
+    /** Returns the client's answer to the last challenge; null until the answer has arrived. */
     byte[] response();
 
-    /** Whether it can take another few messages. The others wait at the leader. */
+    /** Returns whether the client can accept a few more messages. If not, the messages wait at the leader. */
     boolean hasRoom();
 }

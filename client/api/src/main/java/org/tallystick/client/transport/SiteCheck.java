@@ -6,10 +6,13 @@ import org.tallystick.client.access.Takeovers;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.keys.StatedSite;
 
-/** Holds the sites that one connection or reader reaches against the takeovers that its client has seen. Any thread may ask it why. */
+/**
+ * Checks the sites that one connection or reader reaches against the takeovers (failovers) that the client has seen.
+ * Any thread may call {@link #refusal}, {@link #isRetired} and {@link #obstacle}.
+ */
 @InternalApi
 public final class SiteCheck {
-    /** Why a part of a retired site is not ready. */
+    /** The message that explains why a process of a retired site is not ready. */
     public static final String RETIRED = "this site is retired: another has taken over the exchange";
 
     private final Takeovers seen;
@@ -25,7 +28,7 @@ public final class SiteCheck {
         return seen;
     }
 
-    /** Whether the client may use a site. If so, it has now seen that site's takeover. */
+    /** Records the takeover that a site states, and returns whether the client may use that site. */
     public boolean admits(StatedSite site) {
         seen.add(site.clusterId(), site.takeoverId());
         checkedChanges = seen.changes();
@@ -34,17 +37,17 @@ public final class SiteCheck {
         return refusal == null;
     }
 
-    /** True once, after the client has learned elsewhere that the last admitted site was replaced. Cheap enough for every poll. */
+    /** Returns true once after the client learns that the last admitted site was replaced. Cheap enough to poll. */
     public boolean isOvertaken() {
         return checkedChanges != seen.changes() && admitted != null && !admits(admitted);
     }
 
-    /** Of the last site, or null. */
+    /** Returns why the last site checked was refused, or null if the site was admitted or none was checked. */
     public OutdatedSiteException refusal() {
         return refusal;
     }
 
-    /** The refusal, as the failure of a TCP connection. */
+    /** Returns the {@link #refusal}, which must not be null, wrapped as the failure of a TCP connection. */
     public IOException failure() {
         return new GatewayFailure(GatewayFailure.Kind.PASSING, refusal.getMessage(), refusal);
     }
@@ -54,7 +57,7 @@ public final class SiteCheck {
         return site != null && site.isRetired();
     }
 
-    /** Says that the last site was refused or is retired; otherwise null. */
+    /** Returns a message if the last site checked was refused or is retired; otherwise null. */
     public String obstacle() {
         OutdatedSiteException last = refusal;
         return last != null ? last.getMessage() : isRetired() ? RETIRED : null;

@@ -5,7 +5,10 @@ import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.internal.Sleeper;
 
-/** Sleeps until a socket that this thread reads has bytes, and for 1 to 4 ms at most, so that the timers of its loop still run. */
+/**
+ * An idle strategy that sleeps until a socket that this thread reads has data. Each sleep is limited to between 1 and 4
+ * ms, so that the caller's timers still run.
+ */
 @InternalApi
 public final class SocketIdle implements IdleStrategy {
     private static final long LEAST_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);

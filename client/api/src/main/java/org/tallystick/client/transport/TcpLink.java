@@ -16,7 +16,7 @@ import org.tallystick.codecs.gateway.GatewayService;
 import org.tallystick.codecs.gateway.NewLeaderDecoder;
 import org.tallystick.codecs.types.RejectReason;
 
-/** A link through binary gateways, which moves to the next one where it breaks. */
+/** A {@link ClusterLink} through binary gateways, which fails over to the next gateway if a connection breaks. */
 @InternalApi
 public final class TcpLink implements ClusterLink {
     /** What a listener sends waits so long at most for the listeners of the other messages that were read with its own. */

@@ -31,7 +31,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import org.tallystick.codecs.InternalApi;
 
-/** TLS 1.3 over a connected socket. It verifies the server's chain and host name, and never waits. */
+/** A non-blocking TLS 1.3 client over a connected socket. Verifies the server's certificate chain and host name. */
 @InternalApi
 public final class TlsClient {
     /** The buffer space that {@link #read} needs. So no whole record stays behind, where it would wake nobody. */
@@ -70,7 +70,10 @@ public final class TlsClient {
         engine.beginHandshake();
     }
 
-    /** Trusts the certificates of a PEM file, or with null the system's. Any other file is an {@link IllegalArgumentException}. */
+    /**
+     * Returns trust managers for the certificates in a PEM file, or for the system's trust store if {@code file} is
+     * null. Throws an {@link IllegalArgumentException} if the certificates cannot be read.
+     */
     public static TrustManager[] trust(Path file) {
         try {
             TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
