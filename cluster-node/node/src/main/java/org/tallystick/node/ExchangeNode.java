@@ -363,6 +363,11 @@ public final class ExchangeNode implements Agent {
         if (!isStarted || parts.isInElection()) {
             return false;
         }
+        return startTime != null || completeStart();
+    }
+
+    /** Runs the steps that follow the first election, once. With dedicated threads, two callers may arrive together. */
+    private synchronized boolean completeStart() {
         if (startTime == null) {
             // The note goes a round after the election. Stopped in between, the node would start as an empty one again.
             if (Reseed.hasStartedEmpty(config.folder())) {
