@@ -33,8 +33,8 @@ import org.tallystick.node.local.LocalClusterException;
 import org.tallystick.node.local.NodeStatus;
 
 /**
- * A cluster in other processes, reached over UDP. It has a media driver of its own, which sleeps when idle; close it after
- * its connections and readers. Through {@linkplain #at(String) binary gateways} it uses TLS, and has no driver.
+ * A cluster in other processes, reached over UDP. By default it has a media driver of its own, which sleeps when idle; close it
+ * after its connections and readers. Through {@linkplain #at(String) binary gateways} it uses TLS, and has no driver.
  */
 public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     private static final int EGRESS_STREAM_ID = 102;

@@ -82,7 +82,7 @@ public interface MarketListener {
     default void onBust(ReplicaBook book, long tradeId, long price, long quantity) {}
 
     /**
-     * An operator has set collar and bands, or their reference price. They also move with each trade, without this call.
+     * An operator, a bust or a derivative's anchor has moved collar and bands. A trade moves them without this call.
      *
      * @param book of the instrument, with its new {@link ReplicaBook#lowerBand} and so on
      */
@@ -100,7 +100,7 @@ public interface MarketListener {
      *
      * @param book         of the instrument
      * @param change       what happened to its place
-     * @param orderId      order id of the exchange
+     * @param orderId      the exchange's order id, or the negated entry id of an anonymous order
      * @param side         of the order
      * @param price        of its level
      * @param displayedQty what it shows now, 0 where it was removed
