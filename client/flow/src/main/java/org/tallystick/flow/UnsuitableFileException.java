@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 
 /** A file of another kind than what is read; the message says which, and what to do with it. */
@@ -15,7 +16,9 @@ final class UnsuitableFileException extends IOException {
 
     private static final long serialVersionUID = 1;
     private static final int TAR_MARK_AT = 257;
-    private static final String TAR_MARK = "ustar";
+
+    /** The marks of POSIX and GNU tar. Without the zero byte, the word "mustard" could match. */
+    private static final List<String> TAR_MARKS = List.of("ustar\0", "ustar  \0");
 
     /** Kinds of files by their first bytes. */
     private enum Kind {
@@ -79,13 +82,12 @@ final class UnsuitableFileException extends IOException {
                 throw new UnsuitableFileException(kind.advice);
             }
         }
-        if (start.length >= TAR_MARK_AT + TAR_MARK.length()
-                && new String(start, TAR_MARK_AT, TAR_MARK.length(), StandardCharsets.ISO_8859_1).equals(TAR_MARK)) {
+        String head = new String(start, StandardCharsets.ISO_8859_1);
+        if (TAR_MARKS.stream().anyMatch(mark -> head.startsWith(mark, TAR_MARK_AT))) {
             throw new UnsuitableFileException(
                     "is a tar archive: unpack it with tar -xf and name the file that was in it");
         }
-        String text =
-                new String(start, StandardCharsets.ISO_8859_1).stripLeading().toLowerCase(Locale.ROOT);
+        String text = head.stripLeading().toLowerCase(Locale.ROOT);
         if (text.startsWith("<!doctype html") || text.startsWith("<html")) {
             throw new UnsuitableFileException(
                     "is a web page, not a CSV file: the download gave an answer of the server");

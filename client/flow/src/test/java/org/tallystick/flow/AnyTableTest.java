@@ -236,7 +236,8 @@ final class AnyTableTest {
         assertKind("is a Parquet file", "PAR1....".getBytes(StandardCharsets.US_ASCII));
         assertKind("is compressed with bzip2", "BZh91AY".getBytes(StandardCharsets.US_ASCII));
         assertKind("is compressed twice", gzip(gzip(CLEAN)));
-        assertKind("is a tar archive", ("\1".repeat(257) + "ustar").getBytes(StandardCharsets.US_ASCII));
+        assertKind("is a tar archive", ("\1".repeat(257) + "ustar\0").getBytes(StandardCharsets.US_ASCII));
+        assertKind("is a tar archive", ("\1".repeat(257) + "ustar  \0").getBytes(StandardCharsets.US_ASCII));
         assertKind("is a web page", "\n<!DOCTYPE html><html>".getBytes(StandardCharsets.US_ASCII));
     }
 
