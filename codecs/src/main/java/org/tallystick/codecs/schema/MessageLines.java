@@ -225,8 +225,18 @@ public final class MessageLines {
             out.put(kind.label()).number(id);
             return true;
         }
-        out.put(name.text());
+        out.put(withoutControls(name.text()));
         return !name.text().isEmpty();
+    }
+
+    /** The exchange accepts no control character in a name, but a forged recording could add lines with one. */
+    private static String withoutControls(String name) {
+        for (int i = 0; i < name.length(); i++) {
+            if (Character.isISOControl(name.charAt(i))) {
+                return name.replaceAll("\\p{Cc}", REPLACEMENT);
+            }
+        }
+        return name;
     }
 
     private static boolean set(ByteText out, LinePattern.Part part, long bits) {
