@@ -66,10 +66,8 @@ public final class RecentOrders {
             ExchangeReport ended = ended(report.as(new OrderCancelRejectDecoder()));
             report.orderState(ended == null ? find(report.echo().orderId()) : ended);
         }
+        onResponse(report);
         RequestEchoDecoder echo = report.echo();
-        if (echo != null) {
-            onResponse(report);
-        }
         if (echo != null && echo.requestKind() == MsgType.ORDER_MASS_CANCEL_REQUEST.charAt(0)) {
             addMassCancel(echo.requestNumber(), echo.requestText());
         }
@@ -83,11 +81,17 @@ public final class RecentOrders {
         return clientSeq;
     }
 
+    int unansweredCount() {
+        return unanswered.size();
+    }
+
+    /** Drops the requests up to the one that caused this report. The report of an accepted order has no echo. */
     private void onResponse(ExchangeReport report) {
         long clientSeq = report.header().clientSeq();
         while (!unanswered.isEmpty() && unanswered.peek().clientSeq <= clientSeq) {
             Sent sent = unanswered.remove();
-            if (sent.clientSeq == clientSeq && report.templateId() == BusinessMessageRejectDecoder.TEMPLATE_ID) {
+            boolean isRejected = report.templateId() == BusinessMessageRejectDecoder.TEMPLATE_ID;
+            if (sent.clientSeq == clientSeq && isRejected && report.echo() != null) {
                 report.rejectedRequest = sent.request;
             }
         }
