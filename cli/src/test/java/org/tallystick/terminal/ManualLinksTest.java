@@ -92,6 +92,7 @@ final class ManualLinksTest {
                 limits.add(atMost(3_500, Files.readString(page)));
             }
         }
+        limits.add(atMost(3_500, Files.readString(DOCS.resolve("reference/performance.md"))));
         for (String release : Files.readString(CHANGELOG).split("\n(?=## )")) {
             limits.add(atMost(1_200, release));
         }

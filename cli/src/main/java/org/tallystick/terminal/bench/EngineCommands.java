@@ -29,7 +29,7 @@ final class EngineCommands {
                 "Our market with all its rules, the whole engine from command bytes to event frames, and",
                 "exchange-core's book run the same operations in turn, in one thread, and must make the same trades.",
                 "Two series show how times grow: with the orders in a book, and with instruments of 1,000 orders each.",
-                "Times are CPU times of the thread; the JSON has wall times, too. docs/reference/performance.md describes the",
+                "Times are CPU times of the thread; the JSON has wall times, too. docs/reference/benchmark-methods.md describes the",
                 "method."
             },
             footer = "  tally bench engine --profile equity,deep --rounds 5")
