@@ -68,6 +68,8 @@ class FullNodeTest {
                         .setting("maxConnections", "64")
                         .setting("connectionTimeout", connectionTimeout));
         openMarket();
+        // A node that connects only after a test has filled the shared memory keeps a buffer on the disk.
+        operator.await("the nodes are connected", () -> counter(NodeCounter.CONNECTIONS) == nodes + 1);
     }
 
     private void openMarket() {
