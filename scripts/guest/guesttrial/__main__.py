@@ -12,7 +12,7 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from kubetrial.system import CHECKOUT, TrialError, require
+from kubetrial.system import CHECKOUT, TrialError, exit_after, require
 
 from . import containers, disk, power, units
 from .guest import Guest, Processor
@@ -81,9 +81,4 @@ def main() -> int:
 
 
 if __name__ == "__main__":
-    try:
-        sys.exit(main())
-    except TrialError as failure:
-        sys.exit(f"FAILED: {failure}")
-    except KeyboardInterrupt:
-        sys.exit(130)
+    exit_after(main)

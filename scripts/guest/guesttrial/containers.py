@@ -38,7 +38,7 @@ def import_base_image(guest: Guest) -> None:
     """The guest reaches no registry, so Debian with its JDK takes the name of the Dockerfile's base image."""
     guest.run("""
         systemctl start docker
-        docker import --change "ENV JAVA_TOOL_OPTIONS=\\"$JAVA_TOOL_OPTIONS\\"" /root/base-image.tar \\
+        docker import --change "ENV JAVA_TOOL_OPTIONS=\\"$JAVA_TOOL_OPTIONS\\"" ~/base-image.tar \\
             $(awk '$1 == "FROM" { print $2 }' Dockerfile)""")
 
 

@@ -10,7 +10,7 @@ from kubetrial import build
 from kubetrial.system import CHECKOUT, call, require
 
 # Where the guest has its part of the checkout.
-WORK = "/root/tallystick"
+WORK = "/srv/checkout"
 COPIED = ["Dockerfile", ".dockerignore", "compose.yaml", "scripts/kubernetes", "scripts/guest"]
 
 

@@ -63,7 +63,7 @@ class Venue:
         """They take over at the next boot."""
         self._guest.run(f"cd {units.HOME}\n{manual.INSTALL_UNITS[3]}\nsystemctl enable tallystick.target")
         units.list_parts(self._guest)
-        self._guest.run("sync /root/targets")
+        self._guest.run("sync ~/targets")
 
     def cut(self, await_moment: Callable[[], None]) -> str:
         guest, number = self._guest, len(self._loads) // 2 + 1

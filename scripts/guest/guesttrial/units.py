@@ -38,7 +38,7 @@ def install(guest: Guest) -> str:
 
 def list_parts(guest: Guest) -> list[str]:
     """Returns the addresses of the parts' probes, and keeps them for the next boots."""
-    targets = guest.run(f"{AS_OWNER}\n[[ -s /root/targets ]] || tally venue targets >/root/targets; cat /root/targets")
+    targets = guest.run(f"{AS_OWNER}\n[[ -s ~/targets ]] || tally venue targets >~/targets; cat ~/targets")
     return [address for group in json.loads(targets) for address in group["targets"]]
 
 
@@ -69,17 +69,17 @@ def check_sandbox(guest: Guest) -> str:
 
 
 def first_trade(guest: Guest) -> None:
-    script = [AS_OWNER, *manual.FIRST_TRADE[2:], "declare -p ALICE BOB >/root/tokens"]
+    script = [AS_OWNER, *manual.FIRST_TRADE[2:], "declare -p ALICE BOB >~/tokens"]
     printed = guest.run("\n".join(script))
     require(printed.endswith("\n".join([*manual.FIRST_TRADE_OUTPUT, ""])), f"the manual's trade printed:\n{printed}")
 
 
 def sell(guest: Guest) -> None:
-    guest.run(f"source /root/tokens\n{manual.FIRST_TRADE[-2]} --fail-with-body")
+    guest.run(f"source ~/tokens\n{manual.FIRST_TRADE[-2]} --fail-with-body")
 
 
 def buy(guest: Guest) -> None:
-    printed = guest.run(f"source /root/tokens\n{manual.FIRST_TRADE[-1]}")
+    printed = guest.run(f"source ~/tokens\n{manual.FIRST_TRADE[-1]}")
     require("traded 100 at 10.05" in printed, f"the resting order did not trade:\n{printed}")
 
 

@@ -13,7 +13,7 @@ import tempfile
 from pathlib import Path
 
 from . import build, steps
-from .system import CHECKOUT, TrialError
+from .system import CHECKOUT, TrialError, exit_after
 
 NAMESPACES = ["unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"]
 PROGRAMS = ["unshare", "nsenter", "setpriv", "ip", "nft", "openssl", "java"]
@@ -86,9 +86,4 @@ def main() -> int:
 
 
 if __name__ == "__main__":
-    try:
-        sys.exit(main())
-    except TrialError as failure:
-        sys.exit(f"FAILED: {failure}")
-    except KeyboardInterrupt:
-        sys.exit(130)
+    exit_after(main)

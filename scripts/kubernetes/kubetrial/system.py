@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import subprocess
+import sys
 import threading
 import time
 import traceback
@@ -24,6 +25,16 @@ class TrialError(Exception):
 def require(condition: object, problem: str) -> None:
     if not condition:
         raise TrialError(problem)
+
+
+def exit_after(main: Callable[[], int]) -> None:
+    """Exits with the code that `main` returns, with 1 if the trial fails, or with 130 if it is interrupted."""
+    try:
+        sys.exit(main())
+    except TrialError as failure:
+        sys.exit(f"FAILED: {failure}")
+    except KeyboardInterrupt:
+        sys.exit(130)
 
 
 def call(*command: object, text: str = "", seconds: float = 300) -> str:
