@@ -74,7 +74,7 @@ public final class MessageLimits {
     public static final int MIN_RULES_VERSION = 1;
 
     /** Newest version of the rules that this release knows. */
-    public static final int MAX_RULES_VERSION = 6;
+    public static final int MAX_RULES_VERSION = 7;
 
     /** Greatest shard number; the least is 0. */
     public static final int MAX_SHARD = 4095;
