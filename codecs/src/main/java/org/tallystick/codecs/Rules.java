@@ -74,7 +74,21 @@ public record Rules(int version) {
         /** A lock is as large as the risk, and the price guard passes ordinary final prices and funding rates. */
         MEASURED_GUARDS(6),
         /** Index prices keep the mark price of scheduled funding live, and move an operator's reference price along. */
-        LIVE_PRICES(6);
+        LIVE_PRICES(6),
+        /** A price band limits only the aggressor's losing side. A trade beyond the other edge counts as one at that edge. */
+        ONE_SIDED_BANDS(7),
+        /** No market order trades beyond the collar. */
+        COLLARED_MARKET_ORDERS(7),
+        /** A market order ranks at its worst price in an uncross, and the last trade price settles a tie. */
+        SINGLE_PRICE_AUCTIONS(7),
+        /** An operator's reference price lasts until the next anchor. */
+        RESETTING_ANCHORS(7),
+        /** A lock depends on neither the phase nor an open position, and reduce-only quotes count up to their position. */
+        RISK_LOCKS(7),
+        /** The price guard does not split a funding payment. */
+        WHOLE_FUNDING(7),
+        /** Fees and holds are rounded once for each order. */
+        ORDER_FEES(7);
 
         private final int since;
 

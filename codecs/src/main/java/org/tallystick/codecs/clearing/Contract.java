@@ -20,6 +20,9 @@ public final class Contract {
     /** The whole, in parts per million. */
     public static final int MILLION = 1_000_000;
 
+    /** The smallest unit of an asset, in the parts that exact fees have. An auction's rate is the mean of two rates. */
+    public static final int FEE_PARTS = 2 * MILLION;
+
     /** Below it, a value times a rate fits 63 bits. */
     private static final long SMALL_VALUE = 1L << 43;
 
@@ -172,15 +175,38 @@ public final class Contract {
 
     /** The same for a value that fits 63 bits. */
     public static long fee(long value, int ratePpm) {
-        return value < SMALL_VALUE ? (value * ratePpm + MILLION - 1) / MILLION : largeFee(value, ratePpm);
+        return feeLess(value, ratePpm, 0);
     }
 
-    private static long largeFee(long value, int ratePpm) {
-        long millions = value / MILLION;
-        return millions * ratePpm + ((value - millions * MILLION) * ratePpm + MILLION - 1) / MILLION;
+    /**
+     * Turns lots into what a spot order holds under {@link org.tallystick.codecs.Rules.Feature#ORDER_FEES}: a buy of the quote
+     * asset, a sell of the base asset.
+     *
+     * @param prepaid what the order's earlier fees were rounded up by, below {@link #FEE_PARTS}
+     */
+    public ExactNumber orderHold(ExactNumber lots, boolean isBuy, long limitTicks, int prepaid) {
+        return isBuy
+                ? value(lots, limitTicks)
+                        .multiply(FEE_PARTS + 2L * takerFeePpm)
+                        .add(FEE_PARTS - 1 - prepaid)
+                        .divide(FEE_PARTS)
+                : lots.multiply(lotAmount);
     }
 
-    /** Turns lots into what a spot order holds: a buy of the quote asset, a sell of the base asset. */
+    /** The same, but negative where it exceeds 63 bits. Side 0 is a buy, side 1 a sell; no step branches on it. */
+    public long orderHold(long lots, int side, long limitTicks, int prepaid) {
+        long perLot = product(limitTicks, heldPerTick[side]);
+        long value = perLot < 0 ? perLot : product(lots, perLot);
+        return value < 0 ? value : value + feeLess(value, takerFeePpm, prepaid) + product(lots, heldPerLot[side]);
+    }
+
+    /** The fee on a value that fits 63 bits, less {@code prepaid} of {@link #FEE_PARTS}, rounded up. */
+    public static long feeLess(long value, int ratePpm, int prepaid) {
+        long millions = value < SMALL_VALUE ? 0 : value / MILLION;
+        return millions * ratePpm + ((value - millions * MILLION) * ratePpm + MILLION - 1 - prepaid / 2) / MILLION;
+    }
+
+    /** Turns lots into what a spot order holds under older rules, which round the fee for each lot. */
     public ExactNumber hold(ExactNumber lots, boolean isBuy, long limitTicks) {
         long perLot = hold(1, isBuy ? 0 : 1, limitTicks);
         return perLot >= 0
