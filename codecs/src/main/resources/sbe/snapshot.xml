@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:xi="http://www.w3.org/2001/XInclude"
-                   package="org.tallystick.codecs.snapshot" id="712" version="5" semanticVersion="0.6"
+                   package="org.tallystick.codecs.snapshot" id="712" version="6" semanticVersion="0.7"
                    description="The complete state of the engine, in canonical order" byteOrder="littleEndian">
     <xi:include href="common-types.xml"/>
     <types>
@@ -554,6 +554,15 @@
         <field name="reducedQty" id="6607" type="Count" description="The sum of the reduces that wait"/>
         <field name="cancelReason" id="6608" type="CancelReason" presence="optional" description="Of the first cancel that waits"/>
         <field name="followsPosition" id="6609" type="uint8" description="1 if the order has yet to follow its position"/>
+    </sbe:message>
+    <sbe:message name="AuctionRankRecord" id="103" sinceVersion="6" description="A market order with a worst price in an unfinished uncross; after the UncrossRecord, buys first, by rank">
+        <field name="orderId" id="37" type="OrderId"/>
+        <field name="worstPrice" id="6610" type="Price"/>
+    </sbe:message>
+    <sbe:message name="FeeRemainderRecord" id="104" sinceVersion="6" description="What rounding has left over from an order's fills, in parts of which 2,000,000 are the asset's smallest unit; by order id">
+        <field name="orderId" id="37" type="OrderId"/>
+        <field name="prepaid" id="6611" type="int32" description="What its fees were rounded up by"/>
+        <field name="accrued" id="6612" type="int32" description="What its rebates were rounded down by"/>
     </sbe:message>
     <sbe:message name="GivenMarkRecord" id="102" sinceVersion="5" description="A derivative whose mark price was given since its last index price; after its SafeguardsRecord">
         <field name="instrumentId" id="1" type="Id"/>

@@ -66,6 +66,10 @@ public final class OrderBook {
         return buy ? bids : asks;
     }
 
+    public Orders orders() {
+        return orders;
+    }
+
     public Levels levels() {
         return levels;
     }

@@ -13,8 +13,8 @@ import static org.tallystick.engine.ledger.Positions.SETTLED_VALUE;
 import static org.tallystick.engine.ledger.Positions.STRESS;
 import static org.tallystick.engine.ledger.Positions.UNSETTLED_LOSS;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
-import java.util.function.Supplier;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
@@ -25,7 +25,6 @@ import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.codecs.types.Scope;
-import org.tallystick.engine.book.BookSide;
 import org.tallystick.engine.book.Divisor;
 import org.tallystick.engine.book.OrderBook;
 import org.tallystick.engine.book.Orders;
@@ -89,7 +88,8 @@ public final class ClearedInstrument {
     private final LiquidationBudget budget = new LiquidationBudget();
     private Contract contract;
     private SettlementTerms settlementTerms = SettlementTerms.NONE;
-    private Supplier<OrderBook> quotes;
+    private OrderBook book;
+    private BooleanSupplier isCall;
     private int ordersThroughMark;
     private Divisor tick;
     private Divisor lot;
@@ -158,11 +158,6 @@ public final class ClearedInstrument {
         return holders[side];
     }
 
-    /** What a spot order holds; negative where that exceeds 63 bits. A sell needs no limit. */
-    long hold(int side, long limit, long quantity) {
-        return contract.hold(lots(quantity), side, ticks(limit));
-    }
-
     public Balance pool() {
         return pool;
     }
@@ -225,15 +220,18 @@ public final class ClearedInstrument {
         settlementTerms = terms;
     }
 
-    /** The supplier returns the book, or null while its orders are no quotes. */
-    public void quotedBy(Supplier<OrderBook> book) {
-        quotes = book;
+    /** Sets the instrument's book, and what tells whether the instrument is in a call phase. */
+    public void quotedBy(OrderBook quotes, BooleanSupplier isInCall) {
+        book = quotes;
+        isCall = isInCall;
     }
 
-    /** Null in a call phase. */
-    BookSide quotes(boolean isBid) {
-        OrderBook book = quotes.get();
-        return book == null ? null : book.side(isBid);
+    OrderBook book() {
+        return book;
+    }
+
+    boolean isCall() {
+        return isCall.getAsBoolean();
     }
 
     /** Counts the orders that would lose against the mark price. Only then can a future have quotes beyond its band. */

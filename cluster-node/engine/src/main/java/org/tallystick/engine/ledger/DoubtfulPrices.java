@@ -2,16 +2,23 @@ package org.tallystick.engine.ledger;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.agrona.collections.Long2LongCounterMap;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.engine.book.BookSide;
 import org.tallystick.engine.book.Levels;
+import org.tallystick.engine.book.OrderBook;
+import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.request.EngineClock;
+import org.tallystick.engine.request.NewOrder;
 
 /** The derivatives of one asset whose mark price may be wrong, and the collateral that this locks. It is not part of the state. */
 final class DoubtfulPrices {
-    /** The price levels that count with their size. Every order of an account may ask, so the walk must be short. */
+    /** The orders that count with their size. Every order of an account may ask, so the walk must be short. */
+    private static final int MOST_ORDERS = 1024;
+
+    /** The same for price levels, which version 6 counts instead. */
     private static final int MOST_LEVELS = 256;
 
     private final EngineClock clock;
@@ -20,6 +27,9 @@ final class DoubtfulPrices {
     private final ExactNumber lossOfOne = new ExactNumber();
     private final ExactNumber scratch = new ExactNumber();
     private final ExactNumber other = new ExactNumber();
+
+    /** By account, what a walk has counted of its reduce-only quotes. Looked up, and never walked through. */
+    private final Long2LongCounterMap reduced = new Long2LongCounterMap(0);
 
     /** Includes all that are stale, up to {@link #validUntilNs}. Every order asks, so the list is rarely rebuilt. */
     private final List<ClearedInstrument> stale = new ArrayList<>();
@@ -49,12 +59,16 @@ final class DoubtfulPrices {
         validUntilNs = Math.min(validUntilNs, guard.freshUntilNs());
     }
 
-    /** Whether an account has a position in a stale derivative. */
-    boolean affect(int accountId) {
-        return (clock.nowNs > validUntilNs || !stale.isEmpty()) && hasStalePosition(accountId);
+    /** Whether an account has a position in a stale derivative. If {@code byRisk}, a counted order is enough. */
+    boolean affect(int accountId, boolean byRisk) {
+        return (clock.nowNs > validUntilNs || !stale.isEmpty()) && hasStalePosition(accountId, byRisk);
     }
 
-    private boolean hasStalePosition(int accountId) {
+    private static boolean isExposed(ClearedInstrument derivative, int accountId, boolean byRisk) {
+        return byRisk ? derivative.positions().has(accountId) : derivative.direction(accountId) != 0;
+    }
+
+    private boolean hasStalePosition(int accountId, boolean byRisk) {
         if (clock.nowNs > validUntilNs) {
             findStale();
         }
@@ -62,7 +76,7 @@ final class DoubtfulPrices {
             ClearedInstrument each = stale.get(i);
             if (!each.guard().isStale()) {
                 validUntilNs = Long.MIN_VALUE;
-            } else if (each.direction(accountId) != 0) {
+            } else if (isExposed(each, accountId, byRisk)) {
                 return true;
             }
         }
@@ -92,14 +106,14 @@ final class DoubtfulPrices {
     }
 
     /** The most that an account's positions in stale derivatives may have lost. */
-    long riskOfStale(int accountId) {
-        if (!affect(accountId)) {
+    long riskOfStale(int accountId, boolean byRisk) {
+        if (!affect(accountId, byRisk)) {
             return 0;
         }
         loss.set(0);
         for (int i = stale.size() - 1; i >= 0; i--) {
             ClearedInstrument each = stale.get(i);
-            if (each.guard().isStale() && each.direction(accountId) != 0) {
+            if (each.guard().isStale() && isExposed(each, accountId, byRisk)) {
                 loss.add(findRisk(each, each.positions().row(accountId)));
             }
         }
@@ -119,12 +133,12 @@ final class DoubtfulPrices {
     }
 
     /** What an account's futures lose at the quotes that their mark prices cannot follow. Stale ones are left out. */
-    long lossAtQuotes(int accountId) {
+    long lossAtQuotes(int accountId, boolean byRisk) {
         loss.set(0);
         for (int i = quotedThroughMark.size() - 1; i >= 0; i--) {
             ClearedInstrument each = quotedThroughMark.get(i);
             if (!each.guard().isStale()) {
-                loss.add(findLossAtQuotes(each, accountId, MOST_LEVELS));
+                loss.add(findLossAtQuotes(each, accountId, byRisk ? MOST_ORDERS : MOST_LEVELS, byRisk));
             }
         }
         return loss.saturated();
@@ -134,23 +148,27 @@ final class DoubtfulPrices {
     long lossAtBestQuotes(int accountId) {
         loss.set(0);
         for (int i = quotedThroughMark.size() - 1; i >= 0; i--) {
-            loss.add(findLossAtQuotes(quotedThroughMark.get(i), accountId, 0));
+            loss.add(findLossAtQuotes(quotedThroughMark.get(i), accountId, 0, false));
         }
         return loss.saturated();
     }
 
     /**
-     * A long is valued at the asks, and a short at the bids: a quote that is out of line can be traded against. After the levels
+     * A long is valued at the asks, and a short at the bids: a quote that is out of line can be traded against. After the quotes
      * that count with their size, the next one values all lots that are left, so small quotes cannot hide large ones. The quoters'
      * own order losses then cap the result, so a lock never exceeds what the quoters have at stake.
+     *
+     * @param sized  how many quotes count with their size
+     * @param byRisk whether a quote is an order in any phase; otherwise it is a price level outside call phases
      */
-    private ExactNumber findLossAtQuotes(ClearedInstrument future, int accountId, int sizedLevels) {
+    private ExactNumber findLossAtQuotes(ClearedInstrument future, int accountId, int sized, boolean byRisk) {
         int direction = future.direction(accountId);
-        BookSide quotes = direction == 0 || !future.isProtected() ? null : future.quotes(direction < 0);
         lossOfOne.set(0);
-        if (quotes == null) {
+        if (direction == 0 || !future.isProtected() || !byRisk && future.isCall()) {
             return lossOfOne;
         }
+        OrderBook book = future.book();
+        BookSide quotes = book.side(direction < 0);
         long mark = future.prices().mark;
         long furthest = Contract.share(mark, SettlementTerms.DEFAULT_MAX_BASIS_PPM);
         long lotSize = future.contract().units().lotSize();
@@ -163,13 +181,34 @@ final class DoubtfulPrices {
             if (ticks == future.withinBand(ticks) || (mark - ticks) * direction <= 0) {
                 break;
             }
-            ExactNumber lots = visited < sizedLevels
-                    ? scratch.set(quotes.quantity(level) / lotSize).atMost(lotsLeft)
-                    : scratch.set(lotsLeft);
-            lotsLeft.subtract(lots);
-            lossOfOne.add(future.contract().value(lots, Math.min((mark - ticks) * direction, furthest)));
-            visited++;
+            int order = book.levels().head(level);
+            do {
+                ExactNumber lots = visited < sized
+                        ? scratch.set((byRisk ? tradable(future, order) : quotes.quantity(level)) / lotSize)
+                                .atMost(lotsLeft)
+                        : scratch.set(lotsLeft);
+                lotsLeft.subtract(lots);
+                lossOfOne.add(future.contract().value(lots, Math.min((mark - ticks) * direction, furthest)));
+                visited++;
+                order = book.orders().next(order);
+            } while (byRisk && order != Orders.NONE && lotsLeft.signum() > 0);
         }
-        return visited > MOST_LEVELS ? lossOfOne.atMost(future.orderLosses(direction < 0 ? 0 : 1)) : lossOfOne;
+        if (!reduced.isEmpty()) {
+            reduced.clear();
+        }
+        return sized > 0 && visited > sized ? lossOfOne.atMost(future.orderLosses(direction < 0 ? 0 : 1)) : lossOfOne;
+    }
+
+    /** The open quantity of a quote. An account's reduce-only quotes together reach only as far as its position. */
+    private long tradable(ClearedInstrument future, int order) {
+        Orders orders = future.book().orders();
+        if ((orders.flags(order) & NewOrder.REDUCE_ONLY) == 0) {
+            return orders.leavesQty(order);
+        }
+        int quoter = orders.accountId(order);
+        long before = reduced.get(quoter);
+        long quantity = Math.min(orders.leavesQty(order), future.reducible(quoter, orders.isBuy(order), before));
+        reduced.addAndGet(quoter, Math.min(quantity, Long.MAX_VALUE - before));
+        return quantity;
     }
 }

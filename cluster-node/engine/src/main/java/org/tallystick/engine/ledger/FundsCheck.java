@@ -242,7 +242,8 @@ public final class FundsCheck {
         }
         Asset asset = instrument.heldBy(order.side);
         findAvailable(asset, order.accountId);
-        instrument.contract().hold(need.set(instrument.lots(order.quantity)), order.side == 0, ticks);
+        holds.hold(
+                instrument.contract(), order.order, need.set(instrument.lots(order.quantity)), order.side == 0, ticks);
         slack.set(available).subtract(earlier[order.side]).add(holds.of(order.order));
         earlier[order.side].add(need);
         if (!isAffordable(order, instrument)) {
@@ -271,11 +272,17 @@ public final class FundsCheck {
 
     private long worstByHold(OrderCandidate order, ClearedInstrument instrument) {
         Contract contract = instrument.contract();
-        scratch.set(slack)
-                .add(-locked)
-                .divide(instrument.lots(order.quantity))
-                .multiply(MILLION)
-                .divide(MILLION + contract.terms().takerFeePpm());
+        long lots = instrument.lots(order.quantity);
+        int withFee = MILLION + contract.terms().takerFeePpm();
+        scratch.set(slack).add(-locked);
+        if (ledger.roundsPerOrder()) {
+            scratch.multiply(Contract.FEE_PARTS)
+                    .add(holds.prepaid(order.order))
+                    .divide(2L * withFee)
+                    .divide(lots);
+        } else {
+            scratch.divide(lots).multiply(MILLION).divide(withFee);
+        }
         return Math.min(
                 contract.mostTicks(), scratch.divide(contract.tickValue()).saturated());
     }

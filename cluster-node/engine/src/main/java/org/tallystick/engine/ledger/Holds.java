@@ -13,6 +13,7 @@ public final class Holds {
     private final Ledger ledger;
     private final Balances balances;
     private final Orders orders;
+    private final FeeRemainders remainders;
 
     /** By handle; 0 where the order does not count. */
     private long[] held = {};
@@ -25,6 +26,31 @@ public final class Holds {
         this.ledger = ledger;
         balances = ledger.balances();
         this.orders = orders;
+        remainders = new FeeRemainders(orders);
+    }
+
+    public FeeRemainders remainders() {
+        return remainders;
+    }
+
+    /** What the fees of an order have prepaid; 0 also for {@link Orders#NONE}. */
+    int prepaid(int order) {
+        return FeeRemainders.prepaid(remainders.before(order, 0));
+    }
+
+    /** What an order, which may be {@link Orders#NONE}, would hold; negative if that exceeds 63 bits. A sell needs no limit. */
+    private long hold(ClearedInstrument instrument, int order, int side, long limit, long quantity) {
+        long lots = instrument.lots(quantity);
+        return ledger.roundsPerOrder()
+                ? instrument.contract().orderHold(lots, side, instrument.ticks(limit), prepaid(order))
+                : instrument.contract().hold(lots, side, instrument.ticks(limit));
+    }
+
+    /** Turns lots into the same amount under any contract, however large. */
+    ExactNumber hold(Contract contract, int order, ExactNumber lots, boolean isBuy, long limitTicks) {
+        return ledger.roundsPerOrder()
+                ? contract.orderHold(lots, isBuy, limitTicks, prepaid(order))
+                : contract.hold(lots, isBuy, limitTicks);
     }
 
     /** 0 also for {@link Orders#NONE}. */
@@ -39,7 +65,8 @@ public final class Holds {
     public boolean certainlyCover(
             ClearedInstrument instrument, int accountId, int order, int side, long price, long quantity) {
         return instrument.holders(1 - side).has(accountId)
-                && cover(instrument.holders(side).row(accountId), order, instrument.hold(side, price, quantity));
+                && cover(
+                        instrument.holders(side).row(accountId), order, hold(instrument, order, side, price, quantity));
     }
 
     private boolean cover(int balance, int order, long hold) {
@@ -119,7 +146,9 @@ public final class Holds {
     private boolean findRise(Contract next, int order, ExactNumber into) {
         return of(order) > 0
                 && orders.isBuy(order)
-                && next.hold(
+                && hold(
+                                        next,
+                                        order,
                                         into.set(orders.leavesQty(order)
                                                 / next.units().lotSize()),
                                         true,
@@ -174,13 +203,13 @@ public final class Holds {
         long price = orders.price(order);
         return orders.hasTerms(order) || price == Orders.NO_PRICE
                 ? holdOfSpecial(instrument, order)
-                : instrument.hold(orders.sideIndex(order), price, orders.leavesQty(order));
+                : hold(instrument, order, orders.sideIndex(order), price, orders.leavesQty(order));
     }
 
     private long holdOfSpecial(ClearedInstrument instrument, int order) {
         long limit = CountedOrders.limitOf(orders, order);
         boolean holds = CountedOrders.counts(orders.terms().standing(order))
                 && (limit != Orders.NO_PRICE || !orders.isBuy(order));
-        return holds ? instrument.hold(orders.sideIndex(order), limit, orders.leavesQty(order)) : 0;
+        return holds ? hold(instrument, order, orders.sideIndex(order), limit, orders.leavesQty(order)) : 0;
     }
 }

@@ -49,6 +49,10 @@ public final class Ledger {
     private boolean keepsStops;
     private boolean measuresGuards;
     private boolean keepsPricesLive;
+    private boolean keepsDistances;
+    private boolean locksByRisk;
+    private boolean splitsFunding;
+    private boolean roundsPerOrder;
     private boolean hasChangedDebtors;
     private boolean hasChangedFunding;
     private int positionCount;
@@ -74,6 +78,10 @@ public final class Ledger {
         keepsStops = rules.has(Rules.Feature.LASTING_STOPS);
         measuresGuards = rules.has(Rules.Feature.MEASURED_GUARDS);
         keepsPricesLive = rules.has(Rules.Feature.LIVE_PRICES);
+        keepsDistances = keepsPricesLive && !rules.has(Rules.Feature.RESETTING_ANCHORS);
+        locksByRisk = rules.has(Rules.Feature.RISK_LOCKS);
+        splitsFunding = !rules.has(Rules.Feature.WHOLE_FUNDING);
+        roundsPerOrder = rules.has(Rules.Feature.ORDER_FEES);
         if (!keepsCover && rules.has(Rules.Feature.SOLVENCY)) {
             keepsCover = true;
             ofAccounts.keepCover();
@@ -106,6 +114,21 @@ public final class Ledger {
         return keepsPricesLive;
     }
 
+    /** Whether an operator's reference price keeps its distance from the anchor, as under version 6 alone. */
+    public boolean keepsDistances() {
+        return keepsDistances;
+    }
+
+    /** Whether the rules lack {@link Rules.Feature#WHOLE_FUNDING}. */
+    public boolean splitsFunding() {
+        return splitsFunding;
+    }
+
+    /** Whether the rules have {@link Rules.Feature#ORDER_FEES}. */
+    public boolean roundsPerOrder() {
+        return roundsPerOrder;
+    }
+
     private void onDebtor(int balance) {
         debts.changed(balance);
         hasChangedDebtors = true;
@@ -130,16 +153,16 @@ public final class Ledger {
     /** How much of an account's available balance stale prices lock. Older rules lock all or nothing. */
     long lockedByStale(Asset asset, int accountId) {
         if (measuresGuards) {
-            return asset.doubtfulPrices.riskOfStale(accountId);
+            return asset.doubtfulPrices.riskOfStale(accountId, locksByRisk);
         }
-        return isFair && asset.doubtfulPrices.affect(accountId) ? Long.MAX_VALUE : 0;
+        return isFair && asset.doubtfulPrices.affect(accountId, false) ? Long.MAX_VALUE : 0;
     }
 
     /** How much of an account's available balance its orders must leave, because of stale prices and quotes beyond the band. */
     long locked(Asset asset, int accountId) {
         long stale = lockedByStale(asset, accountId);
         return measuresGuards
-                ? stale + Math.min(asset.doubtfulPrices.lossAtQuotes(accountId), Long.MAX_VALUE - stale)
+                ? stale + Math.min(asset.doubtfulPrices.lossAtQuotes(accountId, locksByRisk), Long.MAX_VALUE - stale)
                 : stale;
     }
 

@@ -36,6 +36,7 @@ public final class TradeBookings {
     private final LedgerEvents events;
     private final IntUnaryOperator participants;
     private final FeeRates rates = new FeeRates();
+    private final OrderFees orderFees;
     private final LedgerEvents.Cause cause = new LedgerEvents.Cause();
 
     // Of the trade that is booked.
@@ -64,6 +65,7 @@ public final class TradeBookings {
             LedgerEvents events,
             IntUnaryOperator participants) {
         this.holds = holds;
+        orderFees = new OrderFees(holds.remainders());
         this.ledger = ledger;
         balances = ledger.balances();
         positions = ledger.positions();
@@ -90,7 +92,11 @@ public final class TradeBookings {
             preparePositions(instrument, buy, sell);
         }
         first = aggressor == AggressorSide.SELL ? 1 : 0;
-        if (instrument.isDerivative() || aggressor == AggressorSide.NONE) {
+        if (ledger.roundsPerOrder()) {
+            orderFees.begin(value, quantity);
+            findOrderFees(
+                    instrument, first == 0 ? buy : sell, first == 0 ? sell : buy, aggressor == AggressorSide.NONE);
+        } else if (instrument.isDerivative() || aggressor == AggressorSide.NONE) {
             findExactFees(instrument, aggressor == AggressorSide.NONE);
         } else {
             findSpotFees(instrument.contract().terms(), value.saturated());
@@ -113,6 +119,44 @@ public final class TradeBookings {
 
     private int rateOf(ClearingTerms terms, int side, boolean isTaker) {
         return rates.rate(rates.isEmpty() ? 0 : participants.applyAsInt(accountIds[side]), terms, isTaker);
+    }
+
+    /** {@code payer} is the order that pays first: the aggressor, or the buy of an auction. */
+    private void findOrderFees(ClearedInstrument instrument, int payer, int counterpart, boolean isAuction) {
+        long firstRate = partsOf(instrument, first, isAuction);
+        long secondRate = partsOf(instrument, 1 - first, isAuction);
+        long paid = orderFees.charge(payer, firstRate, mostFee(instrument, first, 0));
+        fees[first] = paid;
+        if (secondRate >= 0) {
+            fees[1 - first] = orderFees.charge(counterpart, secondRate, mostFee(instrument, 1 - first, paid));
+        } else {
+            long rebate = orderFees.rebate(counterpart, Math.min(-secondRate, firstRate), paid);
+            // The taker may have prepaid its fee, and the operator may have paid that out.
+            fees[1 - first] = -Math.min(rebate, instrument.quote().fees().cash() + paid);
+        }
+    }
+
+    /** The rate of a side in {@link Contract#FEE_PARTS}. */
+    private long partsOf(ClearedInstrument instrument, int side, boolean isAuction) {
+        if (accountIds[side] == HOUSE) {
+            return 0;
+        }
+        ClearingTerms terms = instrument.contract().terms();
+        long rate = rateOf(terms, side, side == first);
+        return isAuction ? Math.max(0, rate + rateOf(terms, side, side != first)) : 2 * rate;
+    }
+
+    /** The most that a side can pay. A spot fee comes out of the hold or the proceeds. */
+    private long mostFee(ClearedInstrument instrument, int side, long paidBefore) {
+        if (!instrument.isDerivative() || accountIds[side] == HOUSE) {
+            return Long.MAX_VALUE;
+        }
+        int balance = balanceOf(instrument.quote(), side);
+        return other.set(balances.cash(balance) - (isWithItself() ? paidBefore : 0))
+                .subtract(balances.operand(
+                        balance, instrument.keepsCover() ? Balances.STRESSES : Balances.UNSETTLED_LOSSES))
+                .atLeastZero()
+                .saturated();
     }
 
     /** The value of a spot trade was on hold, so it fits 63 bits. */
@@ -167,14 +211,7 @@ public final class TradeBookings {
         } else {
             Contract.fee(scratch.set(value), rate);
         }
-        if (!instrument.isDerivative()) {
-            return scratch.saturated();
-        }
-        int balance = balanceOf(instrument.quote(), side);
-        other.set(balances.cash(balance) - (isWithItself() ? paidBefore : 0))
-                .subtract(balances.operand(
-                        balance, instrument.keepsCover() ? Balances.STRESSES : Balances.UNSETTLED_LOSSES));
-        return Math.min(scratch.saturated(), other.atLeastZero().saturated());
+        return Math.min(scratch.saturated(), mostFee(instrument, side, paidBefore));
     }
 
     private int balanceOf(Asset asset, int side) {

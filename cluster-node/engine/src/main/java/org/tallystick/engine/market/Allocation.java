@@ -4,7 +4,6 @@ import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Standing;
-import org.tallystick.engine.book.BookSide;
 import org.tallystick.engine.book.Levels;
 import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.book.Orders;
@@ -58,13 +57,29 @@ final class Allocation {
     }
 
     /** Lets a market order count at the auction price from now on, or takes the order out of the auction. */
-    void fund(Instrument instrument, UnfundedOrders.Entry entry, boolean canPay, long price) {
+    void fund(Instrument instrument, MarketOrders.Entry entry, boolean canPay, long price) {
         if (entry.quantity == 0) {
             cancellations.withdraw(entry.order, CancelReason.NOT_REDUCING);
         } else if (!canPay) {
             executions.refuse(instrument, entry.order, entry.reason());
-        } else {
+        } else if (!entry.isFunded) {
             requeue(instrument, entry.order, price, entry.quantity);
+        }
+    }
+
+    /** Fixes the ranks of the market orders for an uncross at a price. There are none without a price, or under older rules. */
+    void rank(Instrument instrument, MarketOrders marketOrders, long price) {
+        if (instrument.special() == null) {
+            return;
+        }
+        AuctionRanks ranks = instrument.special().ranks;
+        ranks.clear();
+        for (int side = 0; side < 2 && live.uncrosses().haveOnePrice(); side++) {
+            for (MarketOrders.Entry entry : marketOrders.ranked(side == 0)) {
+                if (entry.canPay(price)) {
+                    ranks.add(side == 0, orders.orderId(entry.order), entry.worstPrice());
+                }
+            }
         }
     }
 
@@ -116,7 +131,8 @@ final class Allocation {
     private boolean allocate(Instrument instrument, long price) {
         int buy;
         int sell;
-        while ((buy = first(instrument, true)) != Orders.NONE && (sell = first(instrument, false)) != Orders.NONE) {
+        while ((buy = AuctionRanks.first(live, instrument, true)) != Orders.NONE
+                && (sell = AuctionRanks.first(live, instrument, false)) != Orders.NONE) {
             boolean canTrade =
                     live.uncrosses().canTrade(buy, price) && live.uncrosses().canTrade(sell, price);
             if (!canTrade && !(live.uncrosses().areFirm() && cross(buy, sell))) {
@@ -165,13 +181,6 @@ final class Allocation {
             executions.refuse(instrument, order, refused);
         }
         return refused == null;
-    }
-
-    /** The order of a side that an uncross would fill next, at any price; or {@link Orders#NONE}. */
-    static int first(Instrument instrument, boolean isBuy) {
-        BookSide side = instrument.book().side(isBuy);
-        int level = instrument.marketOrders(isBuy) == Levels.NONE ? side.best() : instrument.marketOrders(isBuy);
-        return level == Levels.NONE ? Orders.NONE : instrument.book().levels().head(level);
     }
 
     /** Applies the cancels and reduces that have waited for an uncross. Returns false if the budget has stopped that. */

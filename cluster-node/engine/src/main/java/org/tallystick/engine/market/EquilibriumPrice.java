@@ -15,13 +15,15 @@ final class EquilibriumPrice {
 
     private final Uncrosses uncrosses;
     private final WorkBudget budget;
-    private final UnfundedOrders unfunded;
+    private final MarketOrders unfunded;
     private final TrialAllocation trial;
 
     private final Sum128 quantity = new Sum128();
     private final Sum128 buys = new Sum128();
     private final Sum128 sells = new Sum128();
     private final Sum128 allBuys = new Sum128();
+    private final Sum128 sellsBelow = new Sum128();
+    private final Sum128 buysAbove = new Sum128();
     private final Sum128 distance = new Sum128();
     private final Sum128 bestVolume = new Sum128();
     private final Sum128 bestDistance = new Sum128();
@@ -35,6 +37,9 @@ final class EquilibriumPrice {
     private long highest;
     private boolean buySurplusOnly;
     private boolean sellSurplusOnly;
+
+    /** Whether those candidates are only worst prices of market orders that would trade at them. */
+    private boolean areLastResort;
 
     // Of the second walk.
     private long reference;
@@ -62,7 +67,7 @@ final class EquilibriumPrice {
     EquilibriumPrice(LiveOrders live, LinkedOrders links, PreTradeChecks checks, WorkBudget budget) {
         this.budget = budget;
         uncrosses = live.uncrosses();
-        unfunded = new UnfundedOrders(live.orders(), checks);
+        unfunded = new MarketOrders(live.orders(), checks);
         trial = new TrialAllocation(live, links, unfunded);
     }
 
@@ -76,7 +81,7 @@ final class EquilibriumPrice {
             unfunded.find(instrument);
         }
         search(instrument);
-        for (int searches = 1; unfunded.leaveOut(price); searches++) {
+        for (int searches = 1; !uncrosses.haveOnePrice() && unfunded.leaveOut(price); searches++) {
             if (searches + 1 == MOST_SEARCHES) {
                 unfunded.leaveOut(Instrument.NO_PRICE);
             }
@@ -84,9 +89,9 @@ final class EquilibriumPrice {
         }
     }
 
-    /** The market orders that had yet to be funded in the last search. */
-    List<UnfundedOrders.Entry> unfunded() {
-        return unfunded.all();
+    /** The market orders that had a worst price in the last search. */
+    MarketOrders marketOrders() {
+        return unfunded;
     }
 
     private void search(Instrument instrument) {
@@ -112,10 +117,12 @@ final class EquilibriumPrice {
         if (bestVolume.isZero()) {
             return;
         }
-        if (buySurplusOnly) {
+        if (buySurplusOnly && !areLastResort) {
             price = highest;
-        } else if (sellSurplusOnly || lowest == highest) {
+        } else if (sellSurplusOnly && !areLastResort || lowest == highest) {
             price = lowest;
+        } else if (uncrosses.haveOnePrice() && instrument.currentPrice() != Instrument.NO_PRICE) {
+            price = Math.max(lowest, Math.min(instrument.currentPriceOnTick(), highest));
         } else {
             reference = instrument.currentPrice() != Instrument.NO_PRICE
                     ? instrument.currentPrice()
@@ -144,7 +151,7 @@ final class EquilibriumPrice {
     /** Sets a sum to the market orders of a side that count at a price, and returns that sum. */
     private Sum128 sumMarketOrders(Sum128 sum, Instrument instrument, boolean buy, long at) {
         trial.counted(instrument.book().levels(), instrument.marketOrders(buy), sum);
-        List<UnfundedOrders.Entry> entries = unfunded.byWorstPrice(buy);
+        List<MarketOrders.Entry> entries = unfunded.ranked(buy);
         for (int i = 0; i < entries.size(); i++) {
             sum.add(0, entries.get(i).canPay(at) ? entries.get(i).counted : 0);
         }
@@ -198,69 +205,121 @@ final class EquilibriumPrice {
         boolean isLastPriceAhead = isLastPriceCandidate;
         int bid = lowestBid;
         int ask = asks.best();
-        while (bid != Levels.NONE || isLastPriceAhead || ask != Levels.NONE && asks.price(ask) <= ceiling) {
+        while (bid != Levels.NONE
+                || isLastPriceAhead
+                || ask != Levels.NONE && asks.price(ask) <= ceiling
+                || isWorstPriceAhead()) {
             long askPrice = ask == Levels.NONE ? Long.MAX_VALUE : asks.price(ask);
             long bidPrice = bid == Levels.NONE ? Long.MAX_VALUE : bids.price(bid);
-            long candidate = Math.min(askPrice, bidPrice);
+            long candidate = Math.min(Math.min(askPrice, bidPrice), nextWorstPrice());
             boolean isCandidate = isLastPriceAhead && instrument.currentPriceOnTick() <= candidate;
             if (isCandidate) {
                 candidate = instrument.currentPriceOnTick();
                 isLastPriceAhead = false;
             }
+            sellsBelow.set(sells);
             if (ask != Levels.NONE && askPrice == candidate) {
                 sells.add(counted(instrument, ask));
                 isCandidate |= !quantity.isZero();
                 countVisits(instrument, second ? Levels.NONE : ask);
                 ask = asks.worse(ask);
             }
-            boolean hasBid = bid != Levels.NONE && bidPrice == candidate;
-            isCandidate |= !counted(instrument, hasBid ? bid : Levels.NONE).isZero();
             followUnfunded(candidate);
-            if (isCandidate && !buys.isZero() && !sells.isZero()) {
-                visit(candidate, second);
-            }
-            if (hasBid) {
-                buys.subtract(quantity);
+            buysAbove.set(buys);
+            if (bid != Levels.NONE && bidPrice == candidate) {
+                buysAbove.subtract(counted(instrument, bid));
+                isCandidate |= !quantity.isZero();
                 bid = bids.better(bid);
             }
+            passUnfundedBuys(candidate);
+            if (!buys.isZero() && !sells.isZero()) {
+                visit(candidate, isCandidate, second);
+            }
+            buys.set(buysAbove);
         }
+    }
+
+    /** The next market order of a side whose worst price the walk has yet to pass, or null. */
+    private MarketOrders.Entry nextUnfunded(boolean buy) {
+        List<MarketOrders.Entry> entries = unfunded.ranked(buy);
+        int next = buy ? entries.size() - 1 - unfundedBuys : unfundedSells;
+        return next >= 0 && next < entries.size() ? entries.get(next) : null;
+    }
+
+    private boolean isWorstPriceAhead() {
+        return uncrosses.haveOnePrice()
+                && (nextUnfunded(true) != null || nextUnfunded(false) != null && nextWorstPrice() <= ceiling);
+    }
+
+    private long nextWorstPrice() {
+        MarketOrders.Entry buy = uncrosses.haveOnePrice() ? nextUnfunded(true) : null;
+        MarketOrders.Entry sell = uncrosses.haveOnePrice() ? nextUnfunded(false) : null;
+        return Math.min(
+                buy == null ? Long.MAX_VALUE : buy.worstPrice(), sell == null ? Long.MAX_VALUE : sell.worstPrice());
     }
 
     /** A rising price is beyond more and more of the unfunded buys, and within reach of more and more of the sells. */
     private void followUnfunded(long candidate) {
-        List<UnfundedOrders.Entry> entries = unfunded.byWorstPrice(true);
-        for (; unfundedBuys < entries.size() && !entries.get(unfundedBuys).canPay(candidate); unfundedBuys++) {
-            buys.subtract(0, entries.get(unfundedBuys).counted);
+        MarketOrders.Entry entry;
+        for (; (entry = nextUnfunded(true)) != null && !entry.canPay(candidate); unfundedBuys++) {
+            buys.subtract(0, entry.counted);
         }
-        entries = unfunded.byWorstPrice(false);
-        for (; unfundedSells < entries.size() && entries.get(unfundedSells).canPay(candidate); unfundedSells++) {
-            sells.add(0, entries.get(unfundedSells).counted);
+        for (; (entry = nextUnfunded(false)) != null && entry.canPay(candidate); unfundedSells++) {
+            sells.add(0, entry.counted);
         }
     }
 
-    private void visit(long candidate, boolean second) {
+    /** Takes the market buys whose worst price is the candidate off the buys above it. */
+    private void passUnfundedBuys(long candidate) {
+        MarketOrders.Entry entry;
+        for (; (entry = nextUnfunded(true)) != null && entry.worstPrice() == candidate; unfundedBuys++) {
+            buysAbove.subtract(0, entry.counted);
+        }
+    }
+
+    /** {@code isStated} is false unless a limit order that counts, or the last price, makes this price a candidate. */
+    private void visit(long candidate, boolean isStated, boolean second) {
+        boolean isWorstSell = uncrosses.haveOnePrice() && sells.compareTo(sellsBelow) > 0;
+        boolean isWorstBuy = uncrosses.haveOnePrice() && buys.compareTo(buysAbove) > 0;
+        if (!isStated && !isWorstSell && !isWorstBuy) {
+            return;
+        }
+        // An order would not trade at its worst price if the orders ahead of it take all that the other side has.
+        boolean isLastResort = !isStated
+                && !(isWorstSell && sellsBelow.compareTo(buys) >= 0)
+                && !(isWorstBuy && buysAbove.compareTo(sells) >= 0);
         if (second) {
-            considerNearest(candidate);
+            considerNearest(candidate, isLastResort);
         } else {
-            consider(candidate);
+            consider(candidate, isLastResort);
             candidates++;
         }
     }
 
-    private void consider(long candidate) {
+    /** Positive if the present candidate beats the best ones so far, and 0 if it ties with them. */
+    private int compareWithBest(boolean isLastResort) {
+        distance.setDistance(buys, sells);
+        int byVolume = (buys.compareTo(sells) > 0 ? sells : buys).compareTo(bestVolume);
+        if (byVolume != 0) {
+            return byVolume;
+        }
+        return isLastResort || areLastResort
+                ? Boolean.compare(areLastResort, isLastResort)
+                : bestDistance.compareTo(distance);
+    }
+
+    private void consider(long candidate, boolean isLastResort) {
         boolean moreBuys = buys.compareTo(sells) > 0;
         boolean moreSells = buys.compareTo(sells) < 0;
-        Sum128 executable = moreBuys ? sells : buys;
-        distance.setDistance(buys, sells);
-        int byVolume = executable.compareTo(bestVolume);
-        int byDistance = distance.compareTo(bestDistance);
-        if (byVolume > 0 || byVolume == 0 && byDistance < 0) {
-            bestVolume.set(executable);
+        int rank = compareWithBest(isLastResort);
+        if (rank > 0) {
+            bestVolume.set(moreBuys ? sells : buys);
             bestDistance.set(distance);
+            areLastResort = isLastResort;
             lowest = candidate;
             buySurplusOnly = moreBuys;
             sellSurplusOnly = moreSells;
-        } else if (byVolume < 0 || byDistance > 0) {
+        } else if (rank < 0) {
             return;
         }
         highest = candidate;
@@ -268,10 +327,8 @@ final class EquilibriumPrice {
         sellSurplusOnly &= moreSells;
     }
 
-    private void considerNearest(long candidate) {
-        Sum128 executable = buys.compareTo(sells) > 0 ? sells : buys;
-        distance.setDistance(buys, sells);
-        boolean tied = executable.compareTo(bestVolume) == 0 && distance.compareTo(bestDistance) == 0;
+    private void considerNearest(long candidate, boolean isLastResort) {
+        boolean tied = compareWithBest(isLastResort) == 0;
         if (tied && (nearest == Instrument.NO_PRICE || Long.compareUnsigned(gap(candidate), gap(nearest)) <= 0)) {
             nearest = candidate;
         }

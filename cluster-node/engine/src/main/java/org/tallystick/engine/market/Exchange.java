@@ -163,6 +163,9 @@ public final class Exchange {
 
     /** Makes a market that now {@linkplain #follow follows} newer rules keep them. It takes the place of {@link #advance} and a request. */
     public void upgradeFrom(Rules before, long nowNs) {
+        if (ledger.roundsPerOrder() && !before.has(Rules.Feature.ORDER_FEES)) {
+            instruments.forEach(listings::recountHolds);
+        }
         instruments.forEach(timetable::update);
         if (ledger.keepsCover() && !before.has(Rules.Feature.SOLVENCY)) {
             instruments.forEach(runs::countStresses);

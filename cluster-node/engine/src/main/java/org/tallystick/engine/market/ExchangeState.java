@@ -8,11 +8,13 @@ import org.agrona.collections.IntIntConsumer;
 import org.agrona.collections.LongArrayList;
 import org.agrona.collections.LongLongConsumer;
 import org.tallystick.codecs.TaggedTerms;
+import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.book.BookSide;
@@ -21,6 +23,7 @@ import org.tallystick.engine.book.Levels;
 import org.tallystick.engine.book.OrderText;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.index.RadixOrder;
+import org.tallystick.engine.ledger.FeeRemainders;
 import org.tallystick.engine.request.InstrumentDefinition;
 import org.tallystick.engine.request.NewOrder;
 
@@ -305,6 +308,44 @@ public final class ExchangeState {
         change.reducedQty = reducedQty;
         change.cancelReason = reason;
         change.followsPosition = followsPosition;
+    }
+
+    /** Visits order id and worst price of the ranked market orders of an instrument's unfinished uncross, buys first. */
+    public void forEachAuctionRank(Instrument instrument, LongLongConsumer visitor) {
+        if (instrument.unfinishedUncross() != null) {
+            instrument.special().ranks.forEach(live, visitor);
+        }
+    }
+
+    public void restoreAuctionRank(long orderId, long worstPrice) {
+        finish();
+        int order = live.find(orderId);
+        require(
+                order != Orders.NONE
+                        && live.uncrosses().haveOnePrice()
+                        && orders.terms().standing(order) == Standing.IN_AUCTION
+                        && exchange.instruments().of(order).unfinishedUncross() != null,
+                "rank of order",
+                orderId);
+        exchange.instruments().of(order).special().ranks.add(orders.isBuy(order), orderId, worstPrice);
+    }
+
+    /** Visits order id and entry of the {@link FeeRemainders} that are not 0. */
+    public void forEachFeeRemainder(LongLongConsumer visitor) {
+        live.holds().remainders().forEach(live.ledger(), visitor);
+    }
+
+    public void restoreFeeRemainder(long orderId, int prepaid, int accrued) {
+        finish();
+        int order = live.find(orderId);
+        require(
+                order != Orders.NONE
+                        && live.ledger().roundsPerOrder()
+                        && Math.min(prepaid, accrued) >= 0
+                        && Math.max(prepaid, accrued) < Contract.FEE_PARTS,
+                "fee remainder of order",
+                orderId);
+        live.holds().remainders().set(order, FeeRemainders.pack(prepaid, accrued));
     }
 
     /** Adds pending work; all of it oldest first, and after {@link #finish}. */

@@ -118,7 +118,7 @@ final class Executions {
         } else if (links.followPosition(order) && !execute(instrument, order)) {
             live.retire(order);
         }
-        makerCancels.run();
+        finish(instrument);
     }
 
     /** Lets a new order without terms trade and rest. It is admitted only if it rests. */
@@ -127,6 +127,14 @@ final class Executions {
             live.admit(order);
         } else {
             live.discard(order);
+        }
+        finish(instrument);
+    }
+
+    /** What follows once an incoming order has rested or ended. */
+    private void finish(Instrument instrument) {
+        if (instrument.protection() != null) {
+            bands.endAggressor(instrument);
         }
         makerCancels.run();
     }
@@ -168,6 +176,7 @@ final class Executions {
             mostFills -= work - workBefore;
             mostUnits -= WorkBudget.units(events.eventSeq() - seqBefore, work - workBefore);
             furthest = bands.furthestPrice(instrument, taker, limit);
+            bands.beginAggressor(instrument, buy);
         }
         if (ended != null) {
             searched = 0;

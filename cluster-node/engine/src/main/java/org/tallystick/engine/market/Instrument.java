@@ -41,6 +41,11 @@ public final class Instrument {
     private GivenPrice given = GivenPrice.NONE;
     private final OrderBook book;
 
+    // The prices between which the trades of the present aggressor count, and whether its last trade lay beyond them.
+    private long lowestCounted = Long.MIN_VALUE;
+    private long highestCounted = Long.MAX_VALUE;
+    private boolean isLastClamped;
+
     // What an uncross would do, as last published, and whether the book has changed since.
     private long indicativePrice = NO_PRICE;
     private long indicativeVolume;
@@ -206,8 +211,7 @@ public final class Instrument {
 
     void cleared(ClearedInstrument clearing) {
         cleared = clearing;
-        // The orders of a call phase may be far from any price that will trade.
-        clearing.quotedBy(() -> isCall() ? null : book);
+        clearing.quotedBy(book, this::isCall);
     }
 
     public boolean isDerivative() {
@@ -278,14 +282,32 @@ public final class Instrument {
         }
     }
 
-    private void tell(long price, boolean isAuction) {
+    /** Lets the trades of an aggressor count as if they were no better for it than the edge of a band. */
+    void clampTrades(boolean isBuy, long edge) {
+        lowestCounted = isBuy ? edge : Long.MIN_VALUE;
+        highestCounted = isBuy ? Long.MAX_VALUE : edge;
+    }
+
+    /** Ends {@link #clampTrades}, and returns whether the last trade has counted at the edge. */
+    boolean unclampTrades() {
+        boolean wasClamped = isLastClamped;
+        lowestCounted = Long.MIN_VALUE;
+        highestCounted = Long.MAX_VALUE;
+        isLastClamped = false;
+        return wasClamped;
+    }
+
+    private void tell(long tradePrice, boolean isAuction) {
+        long price = Math.max(lowestCounted, Math.min(tradePrice, highestCounted));
+        currentPrice = price;
+        isLastClamped = price != tradePrice;
         if (protection != null && isAuction) {
             protection.auctioned(price);
         } else if (protection != null) {
             protection.traded(price);
         }
         if (watcher != null) {
-            watcher.accept(price);
+            watcher.accept(tradePrice);
         }
         if (special != null) {
             special.high = Math.max(special.high, price);

@@ -4,6 +4,7 @@ import static org.tallystick.codecs.types.RejectReason.NONE;
 
 import java.util.Arrays;
 import org.tallystick.codecs.PriceProtection;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.RejectReason;
@@ -256,6 +257,10 @@ public final class PreTradeChecks {
         return refusal == null ? null : refusal.cancel();
     }
 
+    boolean collarsMarketOrders() {
+        return newOrders.rules.has(Rules.Feature.COLLARED_MARKET_ORDERS);
+    }
+
     long worstPrice() {
         return candidate.price;
     }
@@ -292,8 +297,8 @@ public final class PreTradeChecks {
         candidate.flags = request.flags;
         long price = request.ordType == OrdType.LIMIT ? request.price : entryPrice(request, instrument);
         describe(way, request.ordType == OrdType.PEGGED ? Pegs.standingAt(price) : standing, price, request.quantity);
-        Refusal refusal =
-                judge(instrument, request.terms.get(Term.STOP_PRICE), request.ordType != OrdType.MARKET_TO_LIMIT);
+        boolean isCollared = request.ordType != OrdType.MARKET_TO_LIMIT || collarsMarketOrders();
+        Refusal refusal = judge(instrument, request.terms.get(Term.STOP_PRICE), isCollared);
         refusal = refusal == null ? askLast(instrument, request.price) : refusal;
         if (leg == 0) {
             firstPrice = candidate.price;

@@ -21,6 +21,8 @@ final class PriceBands {
     private final MarketEvents events;
     private long auctions;
     private boolean keepsBooksOpen;
+    private boolean isOneSided;
+    private boolean collarsMarketOrders;
 
     PriceBands(LiveOrders live, PreTradeChecks checks, Timetable timetable, MarketEvents events) {
         this.live = live;
@@ -32,6 +34,8 @@ final class PriceBands {
 
     void follow(Rules rules) {
         keepsBooksOpen = rules.has(Rules.Feature.OPEN_BOOKS);
+        isOneSided = rules.has(Rules.Feature.ONE_SIDED_BANDS);
+        collarsMarketOrders = rules.has(Rules.Feature.COLLARED_MARKET_ORDERS);
     }
 
     /** The volatility auctions that it has started. */
@@ -39,8 +43,21 @@ final class PriceBands {
         return auctions;
     }
 
-    /** The worst price at which an aggressor with this limit may trade within the bands; {@link Instrument#NO_PRICE} for none. */
+    /**
+     * The worst price at which an aggressor with this limit may trade within the bands, and a market order also within the collar.
+     * Only older rules may allow none, and give {@link Instrument#NO_PRICE}.
+     */
     long furthestPrice(Instrument instrument, int taker, long limit) {
+        long furthest = withinBands(instrument, taker, limit);
+        boolean buy = orders.isBuy(taker);
+        return collarsMarketOrders
+                        && !OrderRules.hasLimit(orders.ordType(taker))
+                        && !instrument.protection().isInCollar(buy, furthest)
+                ? instrument.protection().collar(buy)
+                : furthest;
+    }
+
+    private long withinBands(Instrument instrument, int taker, long limit) {
         boolean buy = orders.isBuy(taker);
         PriceProtection protection = instrument.protection();
         BookSide opposite = instrument.book().side(!buy);
@@ -51,17 +68,37 @@ final class PriceBands {
         boolean hasReference = protection.reference() != PriceProtection.ABSENT;
         long lower = hasReference ? protection.band(false) : protection.bandAround(best, false);
         long upper = hasReference ? protection.band(true) : protection.bandAround(best, true);
-        // Where the best price is beyond the other edge, the aggressor may not even trade there. A liquidation may, or
-        // one forgotten order would have traders deleveraged beside a deep book.
-        if ((buy ? best < lower : best > upper) && !isLiquidation(taker)) {
+        // Older rules let only a liquidation trade beyond the edge that favours the aggressor.
+        if (!isOneSided && (buy ? best < lower : best > upper) && !isLiquidation(taker)) {
             return Instrument.NO_PRICE;
         }
         return buy ? Math.min(limit, upper) : Math.max(limit, lower);
     }
 
+    /**
+     * An aggressor is about to trade. Its trades beyond the edge that favours it count at that edge, or one lot could carry the
+     * reference price and the stops past the bands.
+     */
+    void beginAggressor(Instrument instrument, boolean buy) {
+        long edge = instrument.protection().band(!buy);
+        if (isOneSided && edge != PriceProtection.ABSENT) {
+            instrument.clampTrades(buy, edge);
+        }
+    }
+
+    /** Corrects the prices that readers of the events have taken from an aggressor's last trade. */
+    void endAggressor(Instrument instrument) {
+        if (instrument.unclampTrades()) {
+            events.currentPriceSet(instrument);
+            if (!instrument.protection().isAnchored()) {
+                events.protectionSet(instrument, instrument.protection());
+            }
+        }
+    }
+
     /** Whether an aggressor must first cancel the best opposite order, which is beyond a band in the aggressor's favour. */
     boolean isBlocked(Instrument instrument, int taker, long limit) {
-        if (!keepsBooksOpen || furthestPrice(instrument, taker, limit) != Instrument.NO_PRICE) {
+        if (isOneSided || !keepsBooksOpen || furthestPrice(instrument, taker, limit) != Instrument.NO_PRICE) {
             return false;
         }
         // An auction would park a peg, which would block the band again as soon as trading resumes.
@@ -165,22 +202,27 @@ final class PriceBands {
                 : order;
     }
 
-    /** Whether the best opposite price is worse than the bands. Older rules also count a price beyond them in the order's favour. */
+    /** Whether the best opposite price is worse than the bands or the collar. Older rules also count a price beyond them in the order's favour. */
     private boolean facesBand(Instrument instrument, int order) {
         BookSide opposite = instrument.book().side(!orders.isBuy(order));
         if (instrument.protection() == null || opposite.isEmpty()) {
             return false;
         }
-        long furthest = furthestPrice(instrument, order, opposite.bestPrice());
+        if (collarsMarketOrders && !instrument.protection().isInCollar(orders.isBuy(order), opposite.bestPrice())) {
+            return true;
+        }
+        long furthest = withinBands(instrument, order, opposite.bestPrice());
         return furthest == Instrument.NO_PRICE ? !keepsBooksOpen : furthest != opposite.bestPrice();
     }
 
     /**
-     * Lets a stop wait that has failed the funds check at an auction price, or at one outside the bands. Otherwise one order at an
+     * Lets a stop wait that cannot take an auction price, or has failed the funds check at a price outside the bands. Otherwise one order at an
      * absurd price could cancel it. False if it must end.
      */
     boolean keepUnfunded(Instrument instrument, int order, CancelReason reason) {
-        boolean waits = (reason == CancelReason.INSUFFICIENT_FUNDS || reason == CancelReason.STALE_PRICE)
+        boolean waits = (reason == CancelReason.INSUFFICIENT_FUNDS
+                        || reason == CancelReason.STALE_PRICE
+                        || reason == CancelReason.PRICE_BAND)
                 && !OrderRules.hasLimit(orders.ordType(order))
                 && (orders.terms().standing(order) == Standing.IN_AUCTION || facesBand(instrument, order))
                 && keep(instrument, order);

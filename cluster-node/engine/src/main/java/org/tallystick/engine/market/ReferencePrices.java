@@ -28,7 +28,7 @@ final class ReferencePrices {
      */
     long distance(Instrument instrument, boolean isForIndex) {
         PriceProtection protection = instrument.protection();
-        if (protection == null || !ledger.keepsPricesLive() || protection.staticReference() == Instrument.NO_PRICE) {
+        if (protection == null || !ledger.keepsDistances() || protection.staticReference() == Instrument.NO_PRICE) {
             return 0;
         }
         ClearedInstrument cleared = instrument.cleared();

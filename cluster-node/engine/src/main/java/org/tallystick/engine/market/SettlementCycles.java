@@ -383,9 +383,9 @@ public final class SettlementCycles {
             if (Math.abs(rate) > highest) {
                 return new Problem(RejectReason.PRICE_JUMP, "rate", Long.signum(rate) * highest);
             }
-            parts = rate == 0 ? 1 : (Math.abs(rate) - 1) / ofPart + 1;
+            parts = rate == 0 || !live.ledger().splitsFunding() ? 1 : (Math.abs(rate) - 1) / ofPart + 1;
         }
-        // Every account can pay a step, and each cycle restores that cover.
+        // Version 6 pays in parts of a step, between which it liquidates.
         for (long left = rate; parts > 0; parts--) {
             long part = left / parts;
             settlement.beginFunding(cleared, part, NewOrder.ABSENT);

@@ -28,6 +28,8 @@ final class SpecialOrders {
     /** Null unless timer events continue an uncross. */
     Uncrosses.Unfinished uncross;
 
+    final AuctionRanks ranks = new AuctionRanks();
+
     final Queue<Uncrosses.WaitingChange> waitingChanges = new ArrayDeque<>(0);
 
     /** Matching was interrupted, and this transaction is not settled yet. */

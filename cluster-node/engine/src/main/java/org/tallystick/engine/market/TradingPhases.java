@@ -243,10 +243,15 @@ public final class TradingPhases {
         auction.find(instrument);
         boolean isStated = stated != NewOrder.ABSENT && auction.isCrossed;
         long price = isStated ? stated : auction.price;
-        List<UnfundedOrders.Entry> unfunded = auction.unfunded();
+        allocation.rank(instrument, auction.marketOrders(), price);
+        List<MarketOrders.Entry> unfunded = auction.marketOrders().all();
         for (int i = 0; price != Instrument.NO_PRICE && i < unfunded.size(); i++) {
-            UnfundedOrders.Entry entry = unfunded.get(i);
-            allocation.fund(instrument, entry, isStated ? entry.canPay(price) : !entry.isLeftOut, price);
+            MarketOrders.Entry entry = unfunded.get(i);
+            allocation.fund(
+                    instrument,
+                    entry,
+                    isStated || uncrosses.haveOnePrice() ? entry.canPay(price) : !entry.isLeftOut,
+                    price);
         }
         return price;
     }

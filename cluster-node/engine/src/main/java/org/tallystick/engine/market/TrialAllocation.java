@@ -1,5 +1,6 @@
 package org.tallystick.engine.market;
 
+import java.util.List;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntArrayQueue;
 import org.agrona.collections.Long2LongCounterMap;
@@ -22,7 +23,8 @@ final class TrialAllocation {
     private final OrderTerms terms;
     private final LinkedOrders links;
     private final ReduceOnlyOrders reduceOnly;
-    private final UnfundedOrders unfunded;
+    private final MarketOrders marketOrders;
+    private final Uncrosses uncrosses;
     private final Queue buys = new Queue(true);
     private final Queue sells = new Queue(false);
 
@@ -36,9 +38,10 @@ final class TrialAllocation {
     /** Counts down from far below 0, because other classes leave their own numbers in the same cells. */
     private long search = Long.MIN_VALUE / 2;
 
-    TrialAllocation(LiveOrders live, LinkedOrders links, UnfundedOrders unfunded) {
+    TrialAllocation(LiveOrders live, LinkedOrders links, MarketOrders marketOrders) {
         this.links = links;
-        this.unfunded = unfunded;
+        this.marketOrders = marketOrders;
+        uncrosses = live.uncrosses();
         orders = live.orders();
         terms = orders.terms();
         reduceOnly = live.reduceOnly();
@@ -59,8 +62,8 @@ final class TrialAllocation {
     void run(Instrument auctioned, long slices) {
         instrument = auctioned;
         search--;
-        for (int i = 0; i < unfunded.all().size(); i++) {
-            separate(unfunded.all().get(i));
+        for (int i = 0; i < marketOrders.all().size(); i++) {
+            separate(marketOrders.all().get(i));
         }
         buys.begin();
         sells.begin();
@@ -81,7 +84,7 @@ final class TrialAllocation {
         return refreshes;
     }
 
-    /** Sets a sum to the quantity that counts at a level, and returns that sum. Unfunded market orders are counted apart. */
+    /** Sets a sum to the quantity that counts at a level, and returns that sum. Market orders with a worst price are counted apart. */
     Sum128 counted(Levels levels, int level, Sum128 into) {
         into.clear();
         if (level != Levels.NONE) {
@@ -94,7 +97,7 @@ final class TrialAllocation {
         return into;
     }
 
-    private void separate(UnfundedOrders.Entry entry) {
+    private void separate(MarketOrders.Entry entry) {
         entry.counted = entry.isLeftOut ? 0 : entry.quantity;
         terms.taken(entry.order, search, orders.leavesQty(entry.order) - entry.counted);
         dropAtLevel(entry.order, orders.leavesQty(entry.order));
@@ -116,7 +119,7 @@ final class TrialAllocation {
             droppedOutside.addAndGet(order, quantity);
         } else if (quantity > 0) {
             terms.taken(order, search, terms.taken(order, search) + quantity);
-            UnfundedOrders.Entry entry = unfunded.of(order);
+            MarketOrders.Entry entry = marketOrders.of(order);
             if (entry != null) {
                 entry.counted -= quantity;
             } else {
@@ -161,13 +164,17 @@ final class TrialAllocation {
         }
     }
 
-    /** The orders of one side by priority: market orders, then each price level with the slices that go to its back. */
+    /**
+     * The orders of one side by priority: market orders without a rank, then each price level with the slices that go to its back.
+     * A ranked market order comes before the level of its worst price.
+     */
     private final class Queue {
         private final boolean isBuy;
         private final IntArrayQueue refreshed = new IntArrayQueue();
 
         private int nextLevel;
         private int next;
+        private int nextRank;
         private int first;
         private long price;
 
@@ -185,6 +192,9 @@ final class TrialAllocation {
             next = market == Levels.NONE
                     ? Orders.NONE
                     : instrument.book().levels().head(market);
+            boolean isRanked = uncrosses.haveOnePrice() && next != Orders.NONE && marketOrders.of(next) != null;
+            next = isRanked ? Orders.NONE : next;
+            nextRank = isRanked ? 0 : Integer.MAX_VALUE;
             price = isBuy ? Long.MAX_VALUE : Long.MIN_VALUE;
             nextLevel = instrument.book().side(isBuy).best();
         }
@@ -200,6 +210,11 @@ final class TrialAllocation {
                 } else if (!refreshed.isEmpty()) {
                     first = refreshed.pollInt();
                     slice = terms.get(first, Term.DISPLAY_QTY);
+                } else if (isRankedNext(side)) {
+                    MarketOrders.Entry entry = marketOrders.ranked(isBuy).get(nextRank++);
+                    first = entry.order;
+                    slice = terms.displayedQty(first);
+                    price = entry.worstPrice();
                 } else if (nextLevel != Levels.NONE) {
                     next = instrument.book().levels().head(nextLevel);
                     price = side.price(nextLevel);
@@ -209,6 +224,12 @@ final class TrialAllocation {
                 }
             }
             return true;
+        }
+
+        private boolean isRankedNext(BookSide side) {
+            List<MarketOrders.Entry> ranked = marketOrders.ranked(isBuy);
+            return nextRank < ranked.size()
+                    && (nextLevel == Levels.NONE || ranked.get(nextRank).canPay(side.price(nextLevel)));
         }
 
         long offered(boolean isWhole) {

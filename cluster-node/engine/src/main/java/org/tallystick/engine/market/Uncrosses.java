@@ -23,6 +23,7 @@ public final class Uncrosses {
     private final Long2ObjectHashMap<WaitingChange> waiting = new Long2ObjectHashMap<>();
 
     private boolean areFirm;
+    private boolean haveOnePrice;
     private boolean hasAny;
 
     /**
@@ -61,6 +62,12 @@ public final class Uncrosses {
 
     void follow(Rules rules) {
         areFirm = rules.has(Rules.Feature.FIRM_AUCTIONS);
+        haveOnePrice = rules.has(Rules.Feature.SINGLE_PRICE_AUCTIONS);
+    }
+
+    /** Whether the rules have {@link Rules.Feature#SINGLE_PRICE_AUCTIONS}. */
+    boolean haveOnePrice() {
+        return haveOnePrice;
     }
 
     /** Whether the rules have {@link Rules.Feature#FIRM_AUCTIONS}. */
@@ -119,8 +126,8 @@ public final class Uncrosses {
         Unfinished uncross = instrument.unfinishedUncross();
         return areFirm
                         && uncross != null
-                        && canTrade(Allocation.first(instrument, true), uncross.price())
-                        && canTrade(Allocation.first(instrument, false), uncross.price())
+                        && canTrade(AuctionRanks.first(live, instrument, true), uncross.price())
+                        && canTrade(AuctionRanks.first(live, instrument, false), uncross.price())
                 ? uncross.price()
                 : Instrument.NO_PRICE;
     }

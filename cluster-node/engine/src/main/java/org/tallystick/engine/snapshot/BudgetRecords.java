@@ -4,6 +4,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.snapshot.AuctionRankRecordDecoder;
+import org.tallystick.codecs.snapshot.AuctionRankRecordEncoder;
 import org.tallystick.codecs.snapshot.BudgetRecordDecoder;
 import org.tallystick.codecs.snapshot.BudgetRecordEncoder;
 import org.tallystick.codecs.snapshot.DeferredTrailRecordDecoder;
@@ -33,6 +35,7 @@ final class BudgetRecords implements SnapshotPart {
     private final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final WaitingChangeRecordEncoder waitingChange = new WaitingChangeRecordEncoder();
+    private final AuctionRankRecordEncoder rank = new AuctionRankRecordEncoder();
 
     BudgetRecords(Exchange exchange, ExchangeState market) {
         this.exchange = exchange;
@@ -85,6 +88,13 @@ final class BudgetRecords implements SnapshotPart {
                             .instrumentId(instrument.id()),
                     sink);
         }
+        market.forEachAuctionRank(
+                instrument,
+                (orderId, worstPrice) -> SnapshotParts.emit(
+                        rank.wrapAndApplyHeader(buffer, 0, header)
+                                .orderId(orderId)
+                                .worstPrice(worstPrice),
+                        sink));
         market.forEachWaitingChange(
                 instrument,
                 change -> SnapshotParts.emit(
@@ -115,6 +125,10 @@ final class BudgetRecords implements SnapshotPart {
                 UncrossSlicesRecordDecoder record =
                         new UncrossSlicesRecordDecoder().wrapAndApplyHeader(from, offset, head);
                 market.restoreSlices(record.instrumentId(), record.slices());
+            }
+            case AuctionRankRecordDecoder.TEMPLATE_ID -> {
+                AuctionRankRecordDecoder record = new AuctionRankRecordDecoder().wrapAndApplyHeader(from, offset, head);
+                market.restoreAuctionRank(record.orderId(), record.worstPrice());
             }
             case WaitingChangeRecordDecoder.TEMPLATE_ID -> {
                 WaitingChangeRecordDecoder record =

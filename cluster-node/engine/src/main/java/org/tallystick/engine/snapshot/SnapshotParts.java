@@ -40,7 +40,8 @@ final class SnapshotParts {
                 new RestoreRecords(venue),
                 new MemoRecords(venue, orders, market),
                 new BudgetRecords(venue.exchange(), market),
-                new MakerRecords(venue));
+                new MakerRecords(venue),
+                new FeeRemainderRecords(market));
     }
 
     /** Hands over a record whose header was written in front of it. */

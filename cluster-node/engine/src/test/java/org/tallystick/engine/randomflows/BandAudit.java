@@ -9,7 +9,7 @@ import org.tallystick.engine.reference.Fields;
 import org.tallystick.engine.reference.MarketTerms;
 import org.tallystick.engine.reference.VenueAccess;
 
-/** Follows the bands from the events alone, as a reader of the stream does. No aggressor trades outside them. */
+/** Follows the bands from the events alone, as a reader of the stream does. No aggressor trades beyond their losing edge. */
 final class BandAudit {
     private final Map<Integer, PriceProtection> protections = new HashMap<>();
     private final Map<Integer, Long> ticks = new HashMap<>();
@@ -60,9 +60,12 @@ final class BandAudit {
             upper = protection.band(true);
         }
         protection.traded(trade.price());
-        // Only the band on its losing side stops the liquidation account.
-        boolean mayBeLower = rulesVersion >= 5 && trade.buy().accountId() == VenueAccess.HOUSE;
-        boolean mayBeHigher = rulesVersion >= 5 && trade.sell().accountId() == VenueAccess.HOUSE;
+        // Before version 7, only the liquidation account trades beyond the edge that favours it.
+        boolean isBuy = trade.aggressor() == AggressorSide.BUY;
+        boolean isOneSided = rulesVersion >= 7
+                || rulesVersion >= 5 && (isBuy ? trade.buy() : trade.sell()).accountId() == VenueAccess.HOUSE;
+        boolean mayBeLower = isOneSided && isBuy;
+        boolean mayBeHigher = isOneSided && !isBuy;
         return lower == PriceProtection.ABSENT
                 || (trade.price() >= lower || mayBeLower) && (trade.price() <= upper || mayBeHigher);
     }

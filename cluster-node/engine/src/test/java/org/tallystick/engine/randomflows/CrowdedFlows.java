@@ -33,7 +33,7 @@ final class CrowdedFlows {
         dice = new Dice(seed);
     }
 
-    /** It begins under version 4, and is upgraded to version 5 in its first third. Two in three then go on to version 6, mostly in an uncross. */
+    /** It begins under version 4, and is upgraded to version 5 in its first third. Two in three then go on to version 6 or 7, mostly in an uncross. */
     static Flow make(long seed, int count) {
         CrowdedFlows maker = new CrowdedFlows(seed);
         List<MarketTerms.Listing> listings = new ArrayList<>();
@@ -48,7 +48,7 @@ final class CrowdedFlows {
             maker.requests.add(new Request.ChangePhase(1, TradingPhase.OPENING_AUCTION));
             maker.fillUpTo(maker.requests.size() + 30);
             maker.requests.add(new Request.Uncross(1, null));
-            maker.requests.add(new Request.Upgrade(6));
+            maker.requests.add(new Request.Upgrade(seed / 10 % 2 == 0 ? 6 : 7));
         }
         maker.fillUpTo(count);
         MarketTerms terms = new MarketTerms(

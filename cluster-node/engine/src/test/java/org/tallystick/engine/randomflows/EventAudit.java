@@ -49,7 +49,7 @@ final class EventAudit {
     void note(List<Event> events, int rulesVersion, IntPredicate isUncrossing) {
         this.rulesVersion = rulesVersion;
         events.forEach(this::note);
-        money.note(events);
+        money.note(events, rulesVersion);
         if (rulesVersion >= 4) {
             money.checkSolvency(rulesVersion, isUncrossing);
         }

@@ -60,7 +60,7 @@ public final class FlowMaker {
     /** The same for version 5. */
     private final FairnessMaker fairness;
 
-    /** The same for version 6. */
+    /** The same for version 6 or 7. */
     private final UncrossMaker uncrosses;
 
     private final GuardMaker guards;
@@ -101,7 +101,9 @@ public final class FlowMaker {
         auctions = dice.percent(hasMoney ? 10 : 22);
         timerWeight = dice.percent(50) ? 30 : 100;
         contracts = hasMoney ? new ContractMaker(dice, orders, hasCover && dice.percent(6)) : null;
-        int coverVersion = isFirm ? 4 + dice.weighted(15, 30, 55) : isFair && dice.percent(55) ? 5 : 4;
+        int coverVersion = lastVersion == 7
+                ? 4 + dice.weighted(5, 10, 40, 45)
+                : isFirm ? 4 + dice.weighted(15, 30, 55) : isFair && dice.percent(55) ? 5 : 4;
         MarketTerms drawn =
                 hasMoney ? cleared(terms(), hasCover, coverVersion) : controlled ? controlled(terms()) : terms();
         terms = isFirm ? withShortParts(drawn, coverVersion) : hasMakers ? forMakers(drawn) : drawn;
@@ -113,7 +115,7 @@ public final class FlowMaker {
         controls = controlled ? new ControlMaker(dice, orders, terms, shadow) : null;
         solvency = hasCover ? new SolvencyMaker(dice, orders, terms, contracts, shadow, money, coverVersion) : null;
         fairness = isFair ? new FairnessMaker(dice, orders, terms, contracts, shadow, money) : null;
-        uncrosses = isFirm ? new UncrossMaker(dice, orders, terms, contracts, shadow, money) : null;
+        uncrosses = isFirm ? new UncrossMaker(dice, orders, terms, contracts, shadow, money, lastVersion) : null;
         guards = isFirm ? new GuardMaker(dice, orders, terms, contracts, shadow, money) : null;
         marketMakers = hasMakers ? new MakerSituations(dice, orders, terms, contracts, shadow, money) : null;
     }
@@ -156,6 +158,12 @@ public final class FlowMaker {
     public static Flow makeFirm(long seed, int requests, boolean changesVenue) {
         Content content = changesVenue ? Content.CHANGES : Content.COVER;
         return withClosingLists(new FlowMaker(Long.rotateLeft(seed, 32), true, content, 6, false), requests);
+    }
+
+    /** The same with what version 7 has changed. It begins under that version, or upgrades from an earlier one, mostly 6. */
+    public static Flow makeForVersion7(long seed, int requests, boolean changesVenue) {
+        Content content = changesVenue ? Content.CHANGES : Content.COVER;
+        return withClosingLists(new FlowMaker(Long.rotateLeft(seed, 16), true, content, 7, false), requests);
     }
 
     /** Few fills make uncrosses in parts, and a step of at least 32 gives aggressors slices. */

@@ -15,7 +15,7 @@ import org.tallystick.engine.reference.Request;
 import org.tallystick.engine.reference.StatedTerm;
 import org.tallystick.engine.reference.StatedTerms;
 
-/** Makes the situations in continuous trading that version 6 of the rules is for: slices, bands, locks, live prices and the price guard. */
+/** Makes the situations in continuous trading that versions 6 and 7 of the rules are for: slices, bands, locks, live prices and the price guard. */
 final class GuardMaker extends SituationMaker {
     private static final String PRICE = "price";
     private static final String MARK = "MarkRequest";
@@ -48,6 +48,9 @@ final class GuardMaker extends SituationMaker {
             clearBook();
         }
         Side side = dice.percent(50) ? Side.BUY : Side.SELL;
+        if (shadow.rulesVersion() >= 7 && dice.percent(20)) {
+            sweepToCollar(side);
+        }
         switch (dice.weighted(15, 18, 8, 15, 22, 15, percentMade > 75 ? 30 : 0)) {
             case 0 -> sweepIcebergs(side);
             case 1 -> blockBand(side);
@@ -121,6 +124,24 @@ final class GuardMaker extends SituationMaker {
         take(side, worse(side, dice.between(-3, 1)), dice.between(1, 3) * listing.minQty());
     }
 
+    /** A market order meets orders on both sides of the collar, with or without a wider band. */
+    private void sweepToCollar(Side side) {
+        send(about("ProtectionRequest")
+                .with("collar", 1)
+                .with("dynamicBand", dice.percent(50) ? Integer.valueOf(200_000) : null)
+                .with("minTicks", dice.between(1, 2)));
+        send(about(REFERENCE).with(PRICE, mark()));
+        for (int i = dice.between(1, 3); i > 0; i--) {
+            flow.accept(limit(anybody(), opposite(side), worse(side, dice.between(0, 4)), listing.minQty()));
+        }
+        if (dice.percent(50)) {
+            OrdType type = dice.percent(70) ? OrdType.MARKET : OrdType.MARKET_TO_LIMIT;
+            flow.accept(order(anybody(), side, type, TimeInForce.DAY, 3 * listing.minQty()));
+        } else {
+            take(side, worse(side, 4), 3 * listing.minQty());
+        }
+    }
+
     private void repegBeyondBand(Side side) {
         setBands(90);
         send(about(REFERENCE).with(PRICE, mark()));
@@ -162,9 +183,24 @@ final class GuardMaker extends SituationMaker {
         for (int level = dice.between(1, 3); level > 0; level--) {
             flow.accept(limit(funded(other(account)), side, worse(side, ticks + level), listing.minQty()));
         }
+        if (shadow.rulesVersion() >= 7) {
+            quoteInAnyPhase(side, ticks);
+        }
         flow.accept(money.withdrawAll(asset(), funded(account)));
         withdrawPart(account);
         flow.accept(limit(account, opposite(side), worse(side, ticks + 4), dice.between(1, 10) * listing.minQty()));
+    }
+
+    /** One position backs several reduce-only quotes, and a call phase may begin. */
+    private void quoteInAnyPhase(Side side, long ticks) {
+        int quoter = funded(holder());
+        for (int i = closing(quoter) == side ? dice.between(0, 3) : 0; i > 0; i--) {
+            flow.accept(
+                    limit(quoter, side, worse(side, ticks + 4), part(quoter)).flagged(Request.New.REDUCE_ONLY));
+        }
+        if (dice.percent(40)) {
+            flow.accept(new Request.ChangePhase(listing.id(), TradingPhase.PRE_OPEN));
+        }
     }
 
     private void setMaintenance(int ppm) {

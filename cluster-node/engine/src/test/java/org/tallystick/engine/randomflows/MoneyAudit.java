@@ -66,7 +66,7 @@ final class MoneyAudit {
     private final Set<Long> beforeTheBook = new TreeSet<>();
 
     /** Takes the events of one request. */
-    void note(List<Event> events) {
+    void note(List<Event> events, int rulesVersion) {
         for (Event event : events) {
             if (event instanceof Event.OfOrder changed) {
                 noteStanding(changed.order());
@@ -88,7 +88,7 @@ final class MoneyAudit {
         orders.keySet().retainAll(open.keySet());
         checkPositions();
         checkBalances();
-        checkHolds();
+        checkHolds(rulesVersion >= 7);
     }
 
     private boolean isSpot(int instrumentId) {
@@ -253,23 +253,30 @@ final class MoneyAudit {
         require(inside.equals(totals), "balances sum to what came in less what went out");
     }
 
-    private void checkHolds() {
+    /** Fees that were rounded up lower a hold by at most one unit for each buy. */
+    private void checkHolds(boolean isRoundedOnce) {
+        Map<Place, Long> prepaid = new HashMap<>();
         Map<Place, BigInteger> unexplained = new HashMap<>(balances);
         unexplained.keySet().removeIf(place -> !"HOLD".equals(place.kind));
         for (Event.OrderState order : orders.values()) {
             if (isSpot(order.instrumentId()) && counts(order)) {
                 int asset = clearing.get(order.instrumentId())
                         .id(order.side() == Side.BUY ? "quoteAssetId" : "baseAssetId");
-                unexplained.merge(
-                        new Place(asset, "HOLD", order.accountId()),
-                        hold(order, asset).negate(),
-                        BigInteger::add);
+                Place place = new Place(asset, "HOLD", order.accountId());
+                unexplained.merge(place, hold(order, asset, isRoundedOnce).negate(), BigInteger::add);
+                boolean hasFills = order.cumQty() > 0 || open.get(order.orderId()) < order.leavesQty();
+                prepaid.merge(place, isRoundedOnce && hasFills && order.side() == Side.BUY ? 1L : 0L, Long::sum);
             }
         }
-        require(unexplained.values().stream().allMatch(ZERO::equals), "holds are those of the counted orders");
+        unexplained.forEach((place, amount) -> require(
+                amount.signum() <= 0
+                        && amount.add(BigInteger.valueOf(prepaid.getOrDefault(place, 0L)))
+                                        .signum()
+                                >= 0,
+                "holds are those of the counted orders"));
     }
 
-    private BigInteger hold(Event.OrderState order, int asset) {
+    private BigInteger hold(Event.OrderState order, int asset, boolean isRoundedOnce) {
         Fields instrument = instruments.get(order.instrumentId());
         long quantity = open.get(order.orderId());
         if (order.side() == Side.SELL) {
@@ -280,11 +287,12 @@ final class MoneyAudit {
         BigDecimal withFee = BigDecimal.valueOf(
                         clearing.get(order.instrumentId()).number("takerFeePpm"), 6)
                 .add(BigDecimal.ONE);
-        return new BigDecimal(value(order.instrumentId(), instrument.wide("lotSize"), limit(order)))
+        long rounded = isRoundedOnce ? quantity : instrument.number("lotSize");
+        return new BigDecimal(value(order.instrumentId(), BigInteger.valueOf(rounded), limit(order)))
                 .multiply(withFee)
                 .setScale(0, RoundingMode.UP)
                 .toBigInteger()
-                .multiply(BigInteger.valueOf(quantity / instrument.number("lotSize")));
+                .multiply(BigInteger.valueOf(quantity / rounded));
     }
 
     private static long limit(Event.OrderState order) {

@@ -170,14 +170,16 @@ class RandomFlowsTest {
         }
     }
 
-    /** A fifth stay under version 3. Of the others, two in seven stay under version 4, and two under version 5. */
+    /** A fifth stay under version 3. Of the others, two in seven stay under version 4, two under version 5, and one under version 6. */
     private static Flow withMoney(long seed) {
         boolean changesVenue = ALL_WITH_CHANGES || seed % 5 == 1;
         if (!changesVenue && seed % 5 == 0) {
             return FlowMaker.makeWithMoney(seed, REQUESTS);
         }
         if (seed % 7 < 3) {
-            return FlowMaker.makeFirm(seed, REQUESTS, changesVenue);
+            return seed % 3 == 0
+                    ? FlowMaker.makeFirm(seed, REQUESTS, changesVenue)
+                    : FlowMaker.makeForVersion7(seed, REQUESTS, changesVenue);
         }
         if (seed % 7 < 5) {
             return FlowMaker.makeFair(seed, REQUESTS, changesVenue);

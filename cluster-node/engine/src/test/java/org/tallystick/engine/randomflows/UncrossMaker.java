@@ -19,10 +19,11 @@ import org.tallystick.engine.reference.StatedTerm;
 import org.tallystick.engine.reference.StatedTerms;
 import org.tallystick.engine.reference.VenueAccess;
 
-/** Makes auctions whose orders drop out, requests between the parts of an uncross, and the upgrade to version 6 of the rules. */
+/** Makes auctions whose orders drop out, requests between the parts of an uncross, and the upgrade to version 6 or 7 of the rules. */
 final class UncrossMaker extends SituationMaker {
     private static final int EXIT = Request.New.REDUCE_ONLY;
 
+    private final int lastVersion;
     private final int upgradePercent;
     private boolean hasMark;
     private long middle;
@@ -33,15 +34,17 @@ final class UncrossMaker extends SituationMaker {
             MarketTerms terms,
             ContractMaker contracts,
             ReferenceExchange shadow,
-            MoneyMaker money) {
+            MoneyMaker money,
+            int lastVersion) {
         super(dice, orders, terms, contracts, shadow, money, 300_000);
-        upgradePercent = dice.between(5, 40);
+        this.lastVersion = lastVersion;
+        upgradePercent = dice.between(5, lastVersion == 6 ? 40 : 70);
     }
 
     /** Adds some requests to a flow of which so many percent are made. */
     void act(int percentMade, Consumer<Request> to) {
         hasMark = begin(to);
-        boolean upgrades = shadow.rulesVersion() < 6 && percentMade >= upgradePercent;
+        boolean upgrades = shadow.rulesVersion() < lastVersion && percentMade >= upgradePercent;
         if (shadow.rulesVersion() < (upgrades ? 4 : 6)) {
             return;
         }
@@ -56,7 +59,7 @@ final class UncrossMaker extends SituationMaker {
         }
         if (upgrades) {
             restoreSometimes();
-            flow.accept(new Request.Upgrade(6));
+            flow.accept(new Request.Upgrade(lastVersion));
         }
         if (hasFundedOrder() && dice.percent(40)) {
             restoreSometimes();
@@ -137,10 +140,26 @@ final class UncrossMaker extends SituationMaker {
                         .flagged(EXIT));
             }
         }
+        if (lastVersion >= 7 && dice.percent(60)) {
+            narrowCollar();
+        }
         if (dice.percent(40)) {
             flow.accept(money.withdrawAll(asset(), holder));
         }
         flow.accept(dice.percent(50) ? new Request.Timer() : new Request.AskIndicative(listing.id()));
+    }
+
+    /** Market orders of both sides get worst prices among the limits. */
+    private void narrowCollar() {
+        for (int i = dice.between(0, 3); i > 0; i--) {
+            int account = hasMark ? holder() : funded(money.account());
+            flow.accept(order(account, hasMark ? closing(account) : side(), OrdType.MARKET, TimeInForce.DAY, quantity())
+                    .flagged(hasMark ? EXIT : 0));
+        }
+        send(about("ProtectionRequest").with("collar", 1).with("minTicks", dice.between(1, 3)));
+        if (dice.percent(50)) {
+            send(about("ReferencePriceRequest").with("price", price(side())));
+        }
     }
 
     /** A price that an order of a side may be unable to pay. */

@@ -6,6 +6,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.tallystick.codecs.types.Standing;
 
 /**
@@ -45,8 +46,9 @@ public record ReferenceAuction(Rule rule, Long price, BigInteger volume, BigInte
     }
 
     /** At the best price among the limit prices of the orders that count. */
-    static ReferenceAuction best(ReferenceInstrument book, List<ReferenceOrder> buys, List<ReferenceOrder> sells) {
-        TreeSet<Long> prices = pricesIn(book, buys, sells);
+    static ReferenceAuction best(
+            ReferenceMarket market, ReferenceInstrument book, List<ReferenceOrder> buys, List<ReferenceOrder> sells) {
+        TreeSet<Long> prices = candidates(market, book, buys, sells);
 
         List<ReferenceAuction> left = new ArrayList<>();
         prices.forEach(price -> left.add(at(buys, sells, price)));
@@ -56,6 +58,14 @@ public record ReferenceAuction(Rule rule, Long price, BigInteger volume, BigInte
             return NOTHING;
         }
         left.removeIf(auction -> !auction.volume.equals(volume));
+        TreeSet<Long> stated = pricesIn(book, buys, sells);
+        Predicate<ReferenceAuction> isLastResort = auction -> !stated.contains(auction.price)
+                && !isWorstOfIdleOrder(buys, auction)
+                && !isWorstOfIdleOrder(sells, auction);
+        if (market.noteIf(left.stream().allMatch(isLastResort), RareCase.AUCTION_AT_WORST_PRICE)) {
+            return nearest(market, book, left, buys, sells);
+        }
+        left.removeIf(isLastResort);
         if (left.size() == 1) {
             return left.get(0).by(Rule.LARGEST_VOLUME);
         }
@@ -75,6 +85,31 @@ public record ReferenceAuction(Rule rule, Long price, BigInteger volume, BigInte
         }
         if (left.stream().allMatch(auction -> auction.surplus.signum() < 0)) {
             return lowest.by(Rule.LOWEST_OF_SELL_SURPLUS);
+        }
+        return nearest(market, book, left, buys, sells);
+    }
+
+    /** Whether an auction's price is the worst price of a market order that the better orders would leave no volume. */
+    private static boolean isWorstOfIdleOrder(List<ReferenceOrder> side, ReferenceAuction auction) {
+        List<ReferenceOrder> better =
+                those(side, order -> order.accepts(auction.price) && !auction.price.equals(order.price));
+        return side.stream().anyMatch(order -> auction.price.equals(order.price))
+                && ReferenceInstrument.sum(better).compareTo(auction.volume) >= 0;
+    }
+
+    /** The last rule, among tied candidates from the lowest up. */
+    private static ReferenceAuction nearest(
+            ReferenceMarket market,
+            ReferenceInstrument book,
+            List<ReferenceAuction> left,
+            List<ReferenceOrder> buys,
+            List<ReferenceOrder> sells) {
+        ReferenceAuction lowest = left.get(0);
+        ReferenceAuction highest = left.get(left.size() - 1);
+        if (market.isVersion7() && book.currentPrice != null) {
+            long price = Math.max(lowest.price, Math.min(book.lastPriceOnTick(), highest.price));
+            market.noteIf(left.stream().noneMatch(each -> each.price == price), RareCase.AUCTION_AT_LAST_PRICE);
+            return at(buys, sells, price).by(Rule.NEAREST_TO_LAST_PRICE);
         }
         BigInteger wanted = book.currentPrice != null
                 ? BigInteger.valueOf(book.currentPrice)
@@ -96,6 +131,15 @@ public record ReferenceAuction(Rule rule, Long price, BigInteger volume, BigInte
         return nearest.by(equallyNear ? Rule.HIGHER_OF_EQUALLY_NEAR : Rule.NEAREST_TO_LAST_PRICE);
     }
 
+    private static TreeSet<Long> candidates(
+            ReferenceMarket market, ReferenceInstrument book, List<ReferenceOrder> buys, List<ReferenceOrder> sells) {
+        TreeSet<Long> prices = pricesIn(book, buys, sells);
+        for (List<ReferenceOrder> side : List.of(buys, sells)) {
+            those(side, order -> market.isVersion7() && order.price != null).forEach(order -> prices.add(order.price));
+        }
+        return prices;
+    }
+
     private static TreeSet<Long> pricesIn(
             ReferenceInstrument book, List<ReferenceOrder> buys, List<ReferenceOrder> sells) {
         TreeSet<Long> prices = new TreeSet<>();
@@ -112,8 +156,9 @@ public record ReferenceAuction(Rule rule, Long price, BigInteger volume, BigInte
     }
 
     /** How many of the candidate prices are such that both sides would trade there. */
-    static long crossedPrices(ReferenceInstrument book, List<ReferenceOrder> buys, List<ReferenceOrder> sells) {
-        return pricesIn(book, buys, sells).stream()
+    static long crossedPrices(
+            ReferenceMarket market, ReferenceInstrument book, List<ReferenceOrder> buys, List<ReferenceOrder> sells) {
+        return candidates(market, book, buys, sells).stream()
                 .filter(price -> at(buys, sells, price).volume.signum() > 0)
                 .count();
     }

@@ -58,6 +58,7 @@ final class ReferenceClearing {
             return;
         }
         int afterTrade = market.events.size();
+        ReferenceFees rounded = market.isVersion7() ? new ReferenceFees(market, trade, buy, sell) : null;
         market.funds.hold(buy);
         market.funds.hold(sell);
         exchange(trade, false);
@@ -66,7 +67,10 @@ final class ReferenceClearing {
             instrument.contract.lastPrice = trade.price();
         }
         Fees fees;
-        if (trade.aggressor() == AggressorSide.NONE) {
+        if (rounded != null) {
+            rounded.pay();
+            fees = new Fees(rounded.paidBy(buy), rounded.paidBy(sell));
+        } else if (trade.aggressor() == AggressorSide.NONE) {
             fees = new Fees(payMean(trade, buy), payMean(trade, sell));
         } else if (trade.aggressor() == AggressorSide.BUY) {
             BigInteger taker = payTaker(trade, buy);
@@ -183,6 +187,11 @@ final class ReferenceClearing {
             market.note(RareCase.REBATE_CUT);
             rebate = takerPaid;
         }
+        return payRebate(trade, order, rebate);
+    }
+
+    /** Returns the rebate as a negative fee. */
+    BigInteger payRebate(Event.Trade trade, ReferenceOrder order, BigInteger rebate) {
         int asset = contractOf(trade).quoteAssetId;
         market.ledger.move(
                 rebate,
@@ -193,7 +202,7 @@ final class ReferenceClearing {
     }
 
     /** Returns what was paid of a fee. */
-    private BigInteger pay(Event.Trade trade, ReferenceOrder order, BigInteger fee) {
+    BigInteger pay(Event.Trade trade, ReferenceOrder order, BigInteger fee) {
         int asset = contractOf(trade).quoteAssetId;
         int account = order.request.accountId();
         BigInteger paid = fee;

@@ -91,7 +91,7 @@ record ReferenceEntry(ReferenceMarket market, ReferenceExchange.Access access) {
 
     private void checkControls(ReferenceOrder order, List<ReferenceOrder> earlier) {
         market.massCancels.checkNotBlocked(order, order.request.sessionId());
-        if (!order.is(OrdType.MARKET) && !order.is(OrdType.MARKET_TO_LIMIT)) {
+        if (!order.is(OrdType.MARKET) && (market.isVersion7() || !order.is(OrdType.MARKET_TO_LIMIT))) {
             market.instrumentOf(order).protection.checkCollar(order);
         }
         market.limits.check(order, null, earlier);

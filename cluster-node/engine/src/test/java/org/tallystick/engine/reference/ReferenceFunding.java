@@ -53,7 +53,9 @@ record ReferenceFunding(ReferenceMarket market) {
                             .longValueExact();
             long furthest = market.isFirm() ? Math.min(Math.max(most, USUAL_MOST_RATE), MOST_PARTS * most) : most;
             blameIf(Math.abs(rate) > furthest, RejectReason.PRICE_JUMP, "rate", rate < 0 ? -furthest : furthest);
-            for (long parts = rate == 0 ? 1 : (Math.abs(rate) + most - 1) / most; parts > 1; parts--) {
+            for (long parts = rate == 0 || market.isVersion7() ? 1 : (Math.abs(rate) + most - 1) / most;
+                    parts > 1;
+                    parts--) {
                 market.note(RareCase.FUNDING_IN_PARTS);
                 pay(instrument, rate / parts, null);
                 rate -= rate / parts;

@@ -5,7 +5,9 @@ import static org.tallystick.engine.reference.ReferenceChecks.refuseIf;
 import static org.tallystick.engine.reference.ReferenceContract.big;
 import static org.tallystick.engine.reference.ReferenceInstrument.those;
 
+import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -55,6 +57,13 @@ record ReferenceFunds(ReferenceMarket market) {
         }
         if (!order.isBuy()) {
             return instrument.contract.base(order.open);
+        }
+        if (market.isVersion7()) {
+            BigInteger value = instrument.contract.value(big(order.open), order.limit());
+            BigDecimal fee = new BigDecimal(value.multiply(big(instrument.contract.terms.number("takerFeePpm"))), 6);
+            return value.add(fee.subtract(order.prepaid)
+                    .setScale(0, RoundingMode.CEILING)
+                    .toBigInteger());
         }
         BigInteger lot = instrument.contract.value(big(instrument.lot), order.limit());
         return lot.add(instrument.contract.takerFee(lot)).multiply(big(order.open / instrument.lot));
@@ -272,6 +281,7 @@ record ReferenceFunds(ReferenceMarket market) {
         ReferenceOrder fill = order.copy();
         fill.price = price;
         fill.open = quantity;
+        fill.prepaid = BigDecimal.ZERO;
         market.note(
                 market.instrumentOf(order).isDerivative()
                         ? RareCase.AUCTION_FILL_CHECKED
@@ -282,7 +292,9 @@ record ReferenceFunds(ReferenceMarket market) {
     private boolean waitsUnfunded(ReferenceOrder order, RejectReason reason) {
         ReferenceInstrument instrument = market.instrumentOf(order);
         ReferenceOrder best = instrument.bestAgainst(order.isBuy());
-        return (reason == RejectReason.INSUFFICIENT_FUNDS || reason == RejectReason.STALE_PRICE)
+        return (reason == RejectReason.INSUFFICIENT_FUNDS
+                        || reason == RejectReason.STALE_PRICE
+                        || reason == RejectReason.PRICE_COLLAR)
                 && order.request.runsAsMarketOrder()
                 && (order.standing == Standing.IN_AUCTION
                         || best != null && !instrument.protection.letsThrough(market, order.isBuy(), best.price))
@@ -311,6 +323,7 @@ record ReferenceFunds(ReferenceMarket market) {
                     switch (reason) {
                         case BOUND_REACHED -> CancelReason.POSITION_BOUND;
                         case LIMIT_EXCEEDED -> CancelReason.POSITION_LIMIT;
+                        case PRICE_COLLAR -> CancelReason.PRICE_BAND;
                         default -> CancelReason.valueOf(reason.name());
                     });
         }

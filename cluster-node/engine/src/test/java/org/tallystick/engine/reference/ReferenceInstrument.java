@@ -234,30 +234,40 @@ final class ReferenceInstrument {
         return orders;
     }
 
-    /** One side as an uncross allocates it: market orders, then limits. */
+    /** One side of an auction: market orders, then limits. */
     List<ReferenceOrder> inAuction(boolean buy) {
         List<ReferenceOrder> orders = queue(Standing.IN_AUCTION, buy);
         orders.addAll(inOrder(buy ? buys : sells));
         return orders;
     }
 
+    /** The same with each market order at its worst price, ahead of the limit orders there. */
+    List<ReferenceOrder> ranked(boolean buy) {
+        List<ReferenceOrder> orders = inAuction(buy);
+        Comparator<ReferenceOrder> byPrice = Comparator.comparingLong(ReferenceOrder::rankPrice);
+        orders.sort(buy ? byPrice.reversed() : byPrice);
+        return orders;
+    }
+
     /** Whether the first buy and the first sell of an uncross cross each other. */
     boolean firstOrdersCross() {
-        List<ReferenceOrder> bids = inAuction(true);
-        List<ReferenceOrder> asks = inAuction(false);
+        return firstCross(ranked(true), ranked(false));
+    }
+
+    private static boolean firstCross(List<ReferenceOrder> bids, List<ReferenceOrder> asks) {
         return !bids.isEmpty() && !asks.isEmpty() && bids.get(0).crosses(asks.get(0));
     }
 
     /** Whether an uncross has anything to do. Market orders alone need a current price. */
     boolean needsUncross() {
-        return firstOrdersCross() && (currentPrice != null || restingOrders() > 0);
+        return firstCross(inAuction(true), inAuction(false)) && (currentPrice != null || restingOrders() > 0);
     }
 
     /** Whether both sides have orders that can trade at an auction price. */
     boolean tradesAt(long price) {
         return firstOrdersCross()
-                && inAuction(true).get(0).accepts(price)
-                && inAuction(false).get(0).accepts(price);
+                && ranked(true).get(0).accepts(price)
+                && ranked(false).get(0).accepts(price);
     }
 
     /** All orders that have a place, as the close visits them. */

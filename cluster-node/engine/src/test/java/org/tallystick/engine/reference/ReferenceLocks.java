@@ -3,13 +3,17 @@ package org.tallystick.engine.reference;
 import static java.math.BigInteger.ZERO;
 
 import java.math.BigInteger;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.tallystick.codecs.types.ClearingKind;
 
 /** What doubtful prices lock of an account's available balance from version 6 on: "Locks" in section 7 of {@code docs/reference/clearing.md}. */
 record ReferenceLocks(ReferenceMargins margins) {
     private static final int MOST_LEVELS = 256;
+    private static final int MOST_ORDERS = 1024;
 
     BigInteger all() {
         return margins.overDerivatives(each -> isStale(each) ? atRisk(each) : lossAtQuotes(each));
@@ -25,9 +29,12 @@ record ReferenceLocks(ReferenceMargins margins) {
 
     private BigInteger atRisk(ReferenceInstrument derivative) {
         ReferenceContract contract = derivative.contract;
-        if (margins.quantity(derivative).signum() == 0) {
+        boolean isFlat = margins.quantity(derivative).signum() == 0;
+        if (isFlat && !margins.market().isVersion7()
+                || margins.exposure(derivative).signum() == 0) {
             return ZERO;
         }
+        margins.market().noteIf(isFlat, RareCase.LOCK_WITHOUT_POSITION);
         BigInteger value = contract.value(margins.exposure(derivative), contract.mark);
         Long held = contract.safeguards.heldPrice;
         if (held == null || held - contract.mark <= contract.mark) {
@@ -41,7 +48,8 @@ record ReferenceLocks(ReferenceMargins margins) {
 
     private BigInteger lossAtQuotes(ReferenceInstrument derivative) {
         ReferenceContract contract = derivative.contract;
-        if (contract.kind == ClearingKind.PERPETUAL || derivative.isCall()) {
+        boolean byOrders = margins.market().isVersion7();
+        if (contract.kind == ClearingKind.PERPETUAL || derivative.isCall() && !byOrders) {
             return ZERO;
         }
         boolean isShort = margins.quantity(derivative).signum() < 0;
@@ -49,23 +57,43 @@ record ReferenceLocks(ReferenceMargins margins) {
         long most = contract.safeguards.inWholeTicks(contract.mark, 1, 10);
         BigInteger loss = ZERO;
         int levels = 0;
-        for (Map.Entry<Long, List<ReferenceOrder>> level : (isShort ? derivative.buys : derivative.sells).entrySet()) {
-            long price = level.getKey();
+        int sized = byOrders ? MOST_ORDERS : MOST_LEVELS;
+        TreeMap<Long, List<ReferenceOrder>> side = isShort ? derivative.buys : derivative.sells;
+        Map<Integer, BigInteger> reducible = new HashMap<>();
+        Collection<List<ReferenceOrder>> quotes = byOrders
+                ? ReferenceInstrument.inOrder(side).stream().map(List::of).toList()
+                : side.values();
+        for (List<ReferenceOrder> quote : quotes) {
+            long price = quote.get(0).price;
             long edge = contract.safeguards.limitedToBand(price);
             if (left.signum() == 0 || (isShort ? price <= edge : price >= edge)) {
                 break;
             }
             levels++;
-            BigInteger quantity = levels > MOST_LEVELS
-                    ? left
-                    : ReferenceInstrument.sum(level.getValue()).min(left);
+            BigInteger size = byOrders ? tradable(quote.get(0), reducible) : ReferenceInstrument.sum(quote);
+            BigInteger quantity = levels > sized ? left : size.min(left);
             long distance = isShort ? price - contract.mark : contract.mark - price;
             loss = loss.add(contract.value(quantity, Math.max(0, Math.min(most, distance))));
             left = left.subtract(quantity);
         }
         margins.market().noteIf(levels > 1, RareCase.LOCK_OVER_SEVERAL_LEVELS);
         margins.market().noteIf(levels > 0 && left.signum() > 0, RareCase.LOCK_LIMITED_BY_QUOTED_SIZE);
-        return levels > MOST_LEVELS ? loss.min(orderLosses(derivative, isShort)) : loss;
+        margins.market().noteIf(levels > 0 && derivative.isCall(), RareCase.LOCK_IN_CALL_PHASE);
+        return levels > sized ? loss.min(orderLosses(derivative, isShort)) : loss;
+    }
+
+    /** {@code reducible} has, by account, the position that its better reduce-only quotes have left. */
+    private BigInteger tradable(ReferenceOrder quote, Map<Integer, BigInteger> reducible) {
+        BigInteger open = BigInteger.valueOf(quote.open);
+        if (!quote.isReduceOnly()) {
+            return open;
+        }
+        BigInteger position = reducible.getOrDefault(
+                quote.request.accountId(),
+                margins.market().reduceOnly.opposed(quote).max(ZERO));
+        margins.market().noteIf(position.compareTo(open) < 0, RareCase.REDUCE_ONLY_QUOTE_BEYOND_POSITION);
+        reducible.put(quote.request.accountId(), position.subtract(open).max(ZERO));
+        return open.min(position);
     }
 
     private BigInteger orderLosses(ReferenceInstrument derivative, boolean ofBuys) {

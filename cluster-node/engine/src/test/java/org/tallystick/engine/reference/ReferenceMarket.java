@@ -136,6 +136,11 @@ final class ReferenceMarket {
         return rulesVersion >= 6;
     }
 
+    /** Whether version 7 applies. */
+    boolean isVersion7() {
+        return rulesVersion >= 7;
+    }
+
     boolean isOverdue(ReferenceOrder order) {
         return order.terms.has(StatedTerm.EXPIRE_TIME) && order.terms.get(StatedTerm.EXPIRE_TIME) <= nowNs;
     }

@@ -3,6 +3,7 @@ package org.tallystick.engine.reference;
 import static org.tallystick.engine.reference.ReferenceContract.big;
 import static org.tallystick.engine.reference.ReferenceInstrument.those;
 
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,7 +14,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Standing;
 
-/** What the market orders that have yet to be funded can pay: "Market orders in an auction" in section 5 of {@code docs/reference/clearing.md}. */
+/** The worst prices of market orders: the collar, and what those that have yet to be funded can pay. See "Market orders in an auction" in section 5 of {@code docs/reference/clearing.md}. */
 final class ReferenceMarketOrders {
     /** The worst price is null if the order can pay none. The reason is what it fails with beyond that price. */
     private record Means(long quantity, Long worstPrice, RejectReason reason) {}
@@ -25,10 +26,26 @@ final class ReferenceMarketOrders {
 
     ReferenceMarketOrders(ReferenceMarket market, ReferenceInstrument book) {
         this.market = market;
-        if (market.isFirm() && book.contract != null && book.needsUncross()) {
+        if (market.isFirm() && book.needsUncross()) {
             for (boolean buy : List.of(true, false)) {
-                assess(those(book.queue(Standing.IN_AUCTION, buy), order -> !market.funds.counts(order)));
+                assess(those(book.queue(Standing.IN_AUCTION, buy), this::isUnfunded));
+                Long collar = market.isVersion7() ? book.protection.collar(buy) : null;
+                if (collar != null) {
+                    book.queue(Standing.IN_AUCTION, buy).forEach(order -> limitToCollar(order, collar));
+                }
             }
+        }
+    }
+
+    private boolean isUnfunded(ReferenceOrder order) {
+        return market.instrumentOf(order).contract != null && !market.funds.counts(order);
+    }
+
+    private void limitToCollar(ReferenceOrder order, long collar) {
+        if (!isUnfunded(order) || pays(order, collar)) {
+            means.put(
+                    order,
+                    new Means(isUnfunded(order) ? quantity(order) : order.open, collar, RejectReason.PRICE_COLLAR));
         }
     }
 
@@ -64,6 +81,7 @@ final class ReferenceMarketOrders {
                 .orElse(orders.get(0))
                 .copy();
         all.standing = Standing.ACTIVE;
+        all.prepaid = BigDecimal.ZERO;
         all.open = ReferenceInstrument.sum(orders).longValueExact();
         try {
             return new Means(quantity, market.funds.worstPrice(all), RejectReason.INSUFFICIENT_FUNDS);
@@ -96,6 +114,10 @@ final class ReferenceMarketOrders {
             if (order.open == 0) {
                 return;
             }
+            order.worstPrice = market.isVersion7() ? own.worstPrice : null;
+            if (stays.test(order) && !isUnfunded(order)) {
+                return;
+            }
             if (stays.test(order)) {
                 market.note(own.quantity < order.open ? RareCase.MARKET_ORDER_CUT : RareCase.MARKET_ORDER_FUNDED);
                 order.open = own.quantity;
@@ -103,6 +125,7 @@ final class ReferenceMarketOrders {
                 market.tell(order, new Event.Restated(order.state(), RestateReason.ACTIVATED));
             } else {
                 market.note(own.quantity == 0 ? RareCase.MARKET_ORDER_CUT_TO_NOTHING : RareCase.MARKET_ORDER_LEFT_OUT);
+                market.noteIf(own.reason == RejectReason.PRICE_COLLAR, RareCase.MARKET_ORDER_BEYOND_COLLAR_IN_AUCTION);
                 market.funds.fail(order, own.reason);
             }
         });

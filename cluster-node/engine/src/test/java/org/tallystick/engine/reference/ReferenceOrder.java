@@ -1,5 +1,6 @@
 package org.tallystick.engine.reference;
 
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.Set;
@@ -27,6 +28,14 @@ final class ReferenceOrder {
     long filled;
     /** What the ledger holds for it. */
     BigInteger held = BigInteger.ZERO;
+
+    /** The fractions of a unit by which its fees were rounded up, and its rebates down. */
+    BigDecimal prepaid = BigDecimal.ZERO;
+
+    BigDecimal accrued = BigDecimal.ZERO;
+
+    /** Of a market order in an uncross, the price at which it ranks; null if it ranks first. */
+    Long worstPrice;
 
     /** Of an iceberg, what is left of its slice if enough is open. */
     Long slice;
@@ -57,6 +66,7 @@ final class ReferenceOrder {
         copy.price = price;
         copy.open = open;
         copy.slice = slice;
+        copy.prepaid = prepaid;
         return copy;
     }
 
@@ -167,6 +177,14 @@ final class ReferenceOrder {
     /** Whether this order and one of the other side would trade with each other at some price. */
     boolean crosses(ReferenceOrder other) {
         return standing == Standing.IN_AUCTION || other.standing == Standing.IN_AUCTION || accepts(other.price);
+    }
+
+    /** The limit at which it ranks in an uncross. */
+    long rankPrice() {
+        if (standing != Standing.IN_AUCTION) {
+            return price;
+        }
+        return worstPrice != null ? worstPrice : isBuy() ? Long.MAX_VALUE : Long.MIN_VALUE;
     }
 
     Event.OrderState state() {

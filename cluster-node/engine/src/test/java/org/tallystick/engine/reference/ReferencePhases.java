@@ -203,10 +203,13 @@ record ReferencePhases(ReferenceMarket market) {
             return ReferenceAuction.Rule.NOT_CROSSED;
         }
         Long price = given == null ? search.auction.price() : given;
+        instrument.queue(Standing.IN_AUCTION).forEach(order -> order.worstPrice = null);
         if (price != null) {
             search.marketOrders.fund(
                     price,
-                    order -> given == null ? !search.leftOut.contains(order) : search.marketOrders.pays(order, given));
+                    order -> given == null && !market.isVersion7()
+                            ? !search.leftOut.contains(order)
+                            : search.marketOrders.pays(order, price));
         }
         finishPart(instrument, price, market.isFirm() ? market.budget.slicesOfUncross() : 0, isNew, isSpent);
         return given == null ? search.auction.rule() : ReferenceAuction.Rule.GIVEN;
@@ -277,8 +280,8 @@ record ReferencePhases(ReferenceMarket market) {
 
     /** Checks the first buy and the first sell before their fill, and returns whether one of them has ended. */
     private boolean removesOne(ReferenceInstrument instrument) {
-        ReferenceOrder buy = instrument.inAuction(true).get(0);
-        ReferenceOrder sell = instrument.inAuction(false).get(0);
+        ReferenceOrder buy = instrument.ranked(true).get(0);
+        ReferenceOrder sell = instrument.ranked(false).get(0);
         return market.links.keepApart(sell, buy)
                 || market.reduceOnly.ends(buy, RareCase.FOLLOWS_IN_AUCTION)
                 || market.reduceOnly.ends(sell, RareCase.FOLLOWS_IN_AUCTION);
@@ -289,13 +292,17 @@ record ReferencePhases(ReferenceMarket market) {
         if (removesOne(instrument)) {
             return 0;
         }
-        ReferenceOrder buy = instrument.inAuction(true).get(0);
-        ReferenceOrder sell = instrument.inAuction(false).get(0);
+        ReferenceOrder buy = instrument.ranked(true).get(0);
+        ReferenceOrder sell = instrument.ranked(false).get(0);
         long quantity = bySlices ? Math.min(buy.displayed(), sell.displayed()) : Math.min(buy.open, sell.open);
         if (market.funds.cancelIfUnfunded(buy, price, quantity)
                 || market.funds.cancelIfUnfunded(sell, price, quantity)) {
             return 0;
         }
+        market.noteIf(
+                buy != instrument.inAuction(true).get(0)
+                        || sell != instrument.inAuction(false).get(0),
+                RareCase.LIMIT_RANKS_BEFORE_MARKET_ORDER);
         market.trading.trade(buy, sell, price, quantity, AggressorSide.NONE);
         return quantity;
     }

@@ -94,7 +94,7 @@ final class ReferenceProtection {
     long distance(ReferenceMarket market, boolean isIndex) {
         ReferenceContract contract = instrument.contract;
         Long anchor = contract.safeguards.anchor;
-        if (!market.isFirm() || reference == null || anchor == null || anchor.equals(staticReference)) {
+        if (market.rulesVersion != 6 || reference == null || anchor == null || anchor.equals(staticReference)) {
             return 0;
         }
         if (contract.index == null) {
@@ -151,6 +151,10 @@ final class ReferenceProtection {
 
     /** Whether a stop that meets this best price need not wait at a band. */
     boolean letsThrough(ReferenceMarket market, boolean buy, long price) {
+        Long collar = market.isVersion7() ? collar(buy) : null;
+        if (collar != null && (buy ? price > collar : price < collar)) {
+            return false;
+        }
         return !hasBand()
                 || bands(price, 1).has(price)
                 || market.noteIf(
@@ -197,6 +201,23 @@ final class ReferenceProtection {
             return dynamic == null ? fixed : dynamic;
         }
         return new Range(Math.max(dynamic.lower, fixed.lower), Math.min(dynamic.upper, fixed.upper));
+    }
+
+    /** The highest price of a buy, or the lowest of a sell; null without a collar or a reference price. */
+    Long collar(boolean buy) {
+        Range collar = around(reference, "collar", 1);
+        return collar == null ? null : Long.valueOf(buy ? collar.upper : collar.lower);
+    }
+
+    /** The last trade of an aggressor has counted at the edge of a band. */
+    void announceEdge(ReferenceMarket market) {
+        market.tell(Fields.of("CurrentPriceSet")
+                .with("instrumentId", instrument.id)
+                .with("price", instrument.currentPrice)
+                .with("traded", 1));
+        if (!isAnchored) {
+            market.tell(shownIn("ProtectionSet"));
+        }
     }
 
     void checkCollar(ReferenceOrder order) {

@@ -38,6 +38,10 @@ final class ReferenceSearch {
             return;
         }
         leftOut.addAll(those(marketOrders.all(), each -> marketOrders.worstPrice(each) == null));
+        if (market.isVersion7()) {
+            search();
+            return;
+        }
         for (int count = 1; ; count++) {
             if (count == LAST_SEARCH) {
                 leftOut.addAll(marketOrders.all());
@@ -57,8 +61,8 @@ final class ReferenceSearch {
     }
 
     private void choose(List<ReferenceOrder> buys, List<ReferenceOrder> sells) {
-        auction = ReferenceAuction.best(book, buys, sells);
-        candidates += ReferenceAuction.crossedPrices(book, buys, sells);
+        auction = ReferenceAuction.best(market, book, buys, sells);
+        candidates += ReferenceAuction.crossedPrices(market, book, buys, sells);
     }
 
     /** What counts is what trades, or stays in the auction, in a copy of the market. */
@@ -74,6 +78,7 @@ final class ReferenceSearch {
         for (ReferenceOrder order : marketOrders.all()) {
             ReferenceOrder tried = trial.live.get(order.id);
             tried.open = leftOut.contains(order) ? 0 : marketOrders.quantity(order);
+            tried.worstPrice = market.isVersion7() ? marketOrders.worstPrice(order) : null;
             if (tried.open == 0) {
                 trial.forget(tried);
             }
@@ -90,8 +95,11 @@ final class ReferenceSearch {
 
     private void allocate(ReferenceMarket trial, ReferenceInstrument copy) {
         while (copy.firstOrdersCross()) {
-            ReferenceOrder buy = copy.inAuction(true).get(0);
-            ReferenceOrder sell = copy.inAuction(false).get(0);
+            ReferenceOrder buy = copy.ranked(true).get(0);
+            ReferenceOrder sell = copy.ranked(false).get(0);
+            if (buy.rankPrice() < sell.rankPrice()) {
+                return;
+            }
             if (!market.noteIf(trial.links.keepApart(sell, buy), RareCase.LINKED_SELL_DROPS_OUT)
                     && !trial.reduceOnly.ends(buy, RareCase.REDUCE_ONLY_DROPS_OUT)
                     && !trial.reduceOnly.ends(sell, RareCase.REDUCE_ONLY_DROPS_OUT)) {

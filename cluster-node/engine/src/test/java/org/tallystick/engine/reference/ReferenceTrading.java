@@ -38,6 +38,12 @@ final class ReferenceTrading {
     /** Whether the present aggressor has removed an order that was beyond a band. */
     private boolean hasCleared;
 
+    /** The prices between which the trades of the present aggressor count, or null. */
+    private ReferenceProtection.Range counted;
+
+    /** Whether the present aggressor's last trade has counted at another price than its own. */
+    private boolean isCountedAtEdge;
+
     ReferenceTrading(ReferenceMarket market) {
         this.market = market;
     }
@@ -45,6 +51,11 @@ final class ReferenceTrading {
     /** An order without a place trades if it may, and then rests or ends. Answers how many orders it met. */
     long place(ReferenceOrder order) {
         long count = finish(order);
+        if (market.noteIf(isCountedAtEdge, RareCase.TRADE_COUNTS_AT_EDGE)) {
+            market.instrumentOf(order).protection.announceEdge(market);
+        }
+        counted = null;
+        isCountedAtEdge = false;
         RareCase ofTrader = market.budget.inTurn == null
                 ? RareCase.MMP_BY_COMMAND
                 : order.is(OrdType.PEGGED) ? RareCase.MMP_BY_PEG : RareCase.MMP_BY_STOP;
@@ -76,8 +87,7 @@ final class ReferenceTrading {
                 && !isFairLiquidation(order)
                 && !market.noteIf(isRepricedPeg(order), RareCase.REPRICED_PEG_STOPS_AT_BAND)) {
             reason = beginAuction(instrument, order);
-        } else if ((stoppedAt != null || reason == CancelReason.MARKET_REMAINDER)
-                && instrument.protection.hasBand()
+        } else if ((stoppedAt != null || reason == CancelReason.MARKET_REMAINDER && instrument.protection.hasBand())
                 && waitAtBand(order)) {
             market.note(stoppedAt == null ? RareCase.STOP_WAITS_FOR_PRICES : RareCase.STOP_WAITS_AT_BAND);
             return met;
@@ -170,7 +180,17 @@ final class ReferenceTrading {
                 market.note(RareCase.BEST_PRICE_BEYOND_FAR_EDGE);
             }
         }
-        if (bands != null && isFairLiquidation(aggressor)) {
+        Long collar = market.isVersion7() && aggressor.request.runsAsMarketOrder()
+                ? instrument.protection.collar(aggressor.isBuy())
+                : null;
+        if (collar != null
+                && (bands == null || (aggressor.isBuy() ? collar < bands.upper() : collar > bands.lower()))) {
+            bands = new ReferenceProtection.Range(collar, collar);
+            market.noteIf(
+                    best != null && bands.favours(!aggressor.isBuy(), best.price),
+                    RareCase.MARKET_ORDER_STOPS_AT_COLLAR);
+        }
+        if (bands != null && (market.isVersion7() || isFairLiquidation(aggressor))) {
             return aggressor.isBuy()
                     ? new ReferenceProtection.Range(Long.MIN_VALUE, bands.upper())
                     : new ReferenceProtection.Range(bands.lower(), Long.MAX_VALUE);
@@ -185,6 +205,12 @@ final class ReferenceTrading {
         freeEvents = 0;
         long before = market.budget.events();
         ReferenceProtection.Range bands = bandsFor(order);
+        ReferenceProtection.Range both = market.instrumentOf(order).protection.bands(null, 1);
+        if (market.isVersion7() && both != null) {
+            counted = order.isBuy()
+                    ? new ReferenceProtection.Range(both.lower(), Long.MAX_VALUE)
+                    : new ReferenceProtection.Range(Long.MIN_VALUE, both.upper());
+        }
         wholeFrom = refreshes + market.budget.slicesOf(order);
         if (!cancelBeyondBands(order, bands)) {
             reason = CancelReason.FILL_LIMIT;
@@ -383,11 +409,13 @@ final class ReferenceTrading {
         fill(buy, quantity, aggressor != AggressorSide.BUY);
         fill(sell, quantity, aggressor != AggressorSide.SELL);
         instrument.lastTradePrice = price;
-        instrument.currentPrice = price;
+        long current = counted == null ? price : Math.max(counted.lower(), Math.min(price, counted.upper()));
+        isCountedAtEdge = current != price;
+        instrument.currentPrice = current;
         instrument.isTraded = true;
         instrument.hasNewTrades = true;
-        instrument.protection.traded(price, aggressor == AggressorSide.NONE);
-        instrument.ofType(OrdType.TRAILING_STOP).forEach(stop -> ReferenceSettling.see(stop, price));
+        instrument.protection.traded(current, aggressor == AggressorSide.NONE);
+        instrument.ofType(OrdType.TRAILING_STOP).forEach(stop -> ReferenceSettling.see(stop, current));
         Event.Trade trade = new Event.Trade(
                 ++market.lastTradeId,
                 instrument.id,

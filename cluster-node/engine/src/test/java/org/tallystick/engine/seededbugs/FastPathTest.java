@@ -38,7 +38,7 @@ public class FastPathTest {
             return FlowMaker.makeForMakers(seed, 500);
         }
         if (seed > 41) {
-            return FlowMaker.makeFirm(seed, 500, false);
+            return FlowMaker.makeForVersion7(seed, 500, false);
         }
         return seed > 40 ? FlowMaker.makeFair(seed, 500, false) : FlowMaker.makeWithCover(seed, 500);
     }

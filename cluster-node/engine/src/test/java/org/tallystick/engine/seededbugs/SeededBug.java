@@ -20,7 +20,8 @@ final class SeededBug {
         CHANGES,
         FAIRNESS,
         MAKERS,
-        FIRMNESS
+        FIRMNESS,
+        VERSION_7
     }
 
     final String name;
@@ -62,6 +63,7 @@ final class SeededBug {
         FairnessBugs.addTo(bugs);
         MakerBugs.addTo(bugs);
         FirmnessBugs.addTo(bugs);
+        Version7Bugs.addTo(bugs);
         return bugs;
     }
 
@@ -184,8 +186,8 @@ final class SeededBug {
                 .fromSeed(3)
                 .in(
                         "market/EquilibriumPrice.java",
-                        "if (buySurplusOnly) {\n            price = highest;",
-                        "if (buySurplusOnly) {\n            price = lowest;");
+                        "!areLastResort) {\n            price = highest;",
+                        "!areLastResort) {\n            price = lowest;");
         bug(bugs, "uncross: lower of two equally near prices")
                 .fromSeed(33)
                 .in(
@@ -195,9 +197,9 @@ final class SeededBug {
         bug(bugs, "uncross: sells are allocated from the back")
                 .fromSeed(4)
                 .in(
-                        "market/Allocation.java",
-                        "instrument.book().levels().head(level)",
-                        "isBuy ? instrument.book().levels().head(level) : instrument.book().levels().tail(level)");
+                        "market/AuctionRanks.java",
+                        "Orders.NONE : levels.head(side.best());",
+                        "Orders.NONE : isBuy ? levels.head(side.best()) : levels.tail(side.best());");
         bug(bugs, "uncross: prices of trades before are forgotten")
                 .in(
                         "market/PostTradeEffects.java",

@@ -67,7 +67,9 @@ class SeededBugsTest {
             SeededBug.Needs.MAKERS,
             new Flows(seed -> FlowMaker.makeForMakers(seed, REQUESTS)),
             SeededBug.Needs.FIRMNESS,
-            new Flows(seed -> FlowMaker.makeFirm(seed, REQUESTS, false)));
+            new Flows(seed -> FlowMaker.makeFirm(seed, REQUESTS, false)),
+            SeededBug.Needs.VERSION_7,
+            new Flows(seed -> FlowMaker.makeForVersion7(seed, REQUESTS, false)));
 
     @Test
     void shouldApplyEveryBugAndFindASample() {

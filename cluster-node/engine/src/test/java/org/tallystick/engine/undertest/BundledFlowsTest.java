@@ -43,7 +43,7 @@ final class BundledFlowsTest {
             Flow flow = switch ((int) (seed % 3)) {
                 case 0 ->
                     seed % 2 == 1
-                            ? FlowMaker.makeFirm(seed, REQUESTS, false)
+                            ? FlowMaker.makeForVersion7(seed, REQUESTS, false)
                             : seed % 4 == 0
                                     ? FlowMaker.makeWithCover(seed, REQUESTS)
                                     : FlowMaker.makeFair(seed, REQUESTS, false);

@@ -10,19 +10,20 @@ import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.request.NewOrder;
 
 /**
- * The market orders of one auction that hold no money or margin yet, each with the worst price that its account can pay. One
- * search for an auction price fills this list, which is not part of the state.
+ * The market orders of one auction that have a worst price: the collar, or what the account can pay if the order holds no money or
+ * margin yet. One search for an auction price fills this list, which is not part of the state.
  */
-final class UnfundedOrders {
-    private static final Comparator<Entry> BY_WORST_PRICE = Comparator.comparingLong(Entry::worstPrice);
+final class MarketOrders {
+    private static final Comparator<Entry> LOWEST_FIRST = Comparator.comparingLong(Entry::worstPrice);
+    private static final Comparator<Entry> HIGHEST_FIRST = LOWEST_FIRST.reversed();
 
     private final Orders orders;
     private final PreTradeChecks checks;
 
     private final List<Entry> entries = new ArrayList<>();
 
-    /** By side, the entries whose accounts can pay any price at all, from the lowest worst price up. */
-    private final List<List<Entry>> byWorstPrice = List.of(new ArrayList<>(), new ArrayList<>());
+    /** By side, the entries that can take any price at all: the most aggressive worst price first, then by time. */
+    private final List<List<Entry>> ranked = List.of(new ArrayList<>(), new ArrayList<>());
 
     // Both are looked up, and never walked through.
     private final Int2ObjectHashMap<Entry> byOrder = new Int2ObjectHashMap<>();
@@ -34,6 +35,11 @@ final class UnfundedOrders {
         int flags = NewOrder.REDUCE_ONLY;
         long worstPrice = Instrument.NO_PRICE;
         CancelReason reason;
+
+        void limitTo(long price, CancelReason beyond) {
+            worstPrice = price;
+            reason = beyond;
+        }
     }
 
     static final class Entry {
@@ -47,10 +53,14 @@ final class UnfundedOrders {
 
         boolean isLeftOut;
 
+        /** Whether the order holds what its fills need, or needs nothing. Only the collar limits it then. */
+        final boolean isFunded;
+
         private final boolean isBuy;
         private final Account account;
 
-        private Entry(int order, boolean isBuy, long quantity, Account account) {
+        private Entry(int order, boolean isBuy, long quantity, boolean isFunded, Account account) {
+            this.isFunded = isFunded;
             this.order = order;
             this.isBuy = isBuy;
             this.quantity = quantity;
@@ -74,7 +84,7 @@ final class UnfundedOrders {
         }
     }
 
-    UnfundedOrders(Orders orders, PreTradeChecks checks) {
+    MarketOrders(Orders orders, PreTradeChecks checks) {
         this.orders = orders;
         this.checks = checks;
     }
@@ -83,16 +93,14 @@ final class UnfundedOrders {
         if (!entries.isEmpty()) {
             entries.clear();
             byOrder.clear();
-            byWorstPrice.forEach(List::clear);
+            ranked.forEach(List::clear);
         }
     }
 
-    /** Lists the unfunded orders of an instrument, after {@link #clear}. */
+    /** Lists the orders of an instrument, after {@link #clear}. */
     void find(Instrument instrument) {
-        if (instrument.cleared() != null) {
-            find(instrument, true);
-            find(instrument, false);
-        }
+        find(instrument, true);
+        find(instrument, false);
     }
 
     private void find(Instrument instrument, boolean isBuy) {
@@ -100,27 +108,37 @@ final class UnfundedOrders {
         if (level == Levels.NONE) {
             return;
         }
+        long collar = checks.collarsMarketOrders() && instrument.protection() != null
+                ? instrument.protection().collar(isBuy)
+                : Instrument.NO_PRICE;
+        if (collar == Instrument.NO_PRICE && instrument.cleared() == null) {
+            return;
+        }
         int begin = entries.size();
         for (int order = instrument.book().levels().head(level); order != Orders.NONE; order = orders.next(order)) {
             if (!checks.isFunded(order, instrument)) {
-                add(instrument, order, isBuy);
+                addUnfunded(instrument, order, isBuy);
+            } else if (collar != Instrument.NO_PRICE) {
+                Account any = new Account();
+                any.limitTo(collar, CancelReason.PRICE_BAND);
+                add(new Entry(order, isBuy, orders.leavesQty(order), true, any));
             }
         }
         accounts.clear();
-        List<Entry> sorted = byWorstPrice(isBuy);
+        List<Entry> sorted = ranked(isBuy);
         for (Entry entry : entries.subList(begin, entries.size())) {
             if (entry.quantity > 0 && entry.reason() == null) {
-                check(instrument, entry);
+                check(instrument, entry, collar);
             }
             entry.isLeftOut = entry.quantity == 0 || entry.worstPrice() == Instrument.NO_PRICE;
             if (!entry.isLeftOut) {
                 sorted.add(entry);
             }
         }
-        sorted.sort(BY_WORST_PRICE);
+        sorted.sort(isBuy ? HIGHEST_FIRST : LOWEST_FIRST);
     }
 
-    private void add(Instrument instrument, int order, boolean isBuy) {
+    private void addUnfunded(Instrument instrument, int order, boolean isBuy) {
         Account account = accounts.computeIfAbsent(orders.accountId(order), id -> new Account());
         long quantity = orders.leavesQty(order);
         if ((orders.flags(order) & NewOrder.REDUCE_ONLY) != 0) {
@@ -131,19 +149,26 @@ final class UnfundedOrders {
         quantity -= quantity % instrument.definition().lotSize();
         account.quantity += quantity;
         account.flags &= orders.flags(order);
-        Entry entry = new Entry(order, isBuy, quantity, account);
-        entries.add(entry);
-        byOrder.put(order, entry);
+        add(new Entry(order, isBuy, quantity, false, account));
     }
 
-    private void check(Instrument instrument, Entry entry) {
+    private void add(Entry entry) {
+        entries.add(entry);
+        byOrder.put(entry.order, entry);
+    }
+
+    private void check(Instrument instrument, Entry entry, long collar) {
         Account account = entry.account;
         CancelReason refused = checks.auctionOrders(entry.order, instrument, account.quantity, account.flags);
-        account.worstPrice = refused == null ? checks.worstPrice() : Instrument.NO_PRICE;
-        account.reason = refused == null ? CancelReason.INSUFFICIENT_FUNDS : refused;
+        account.limitTo(
+                refused == null ? checks.worstPrice() : Instrument.NO_PRICE,
+                refused == null ? CancelReason.INSUFFICIENT_FUNDS : refused);
+        if (entry.canPay(collar)) {
+            account.limitTo(collar, CancelReason.PRICE_BAND);
+        }
     }
 
-    /** Null for an order that is funded. */
+    /** Null for an order without a worst price. */
     Entry of(int order) {
         return entries.isEmpty() ? null : byOrder.get(order);
     }
@@ -153,8 +178,8 @@ final class UnfundedOrders {
         return entries;
     }
 
-    List<Entry> byWorstPrice(boolean isBuy) {
-        return byWorstPrice.get(isBuy ? 0 : 1);
+    List<Entry> ranked(boolean isBuy) {
+        return ranked.get(isBuy ? 0 : 1);
     }
 
     /** Leaves out the orders that cannot pay a price, which may be {@link Instrument#NO_PRICE}. Returns whether there were any more. */
