@@ -129,6 +129,7 @@
                     <sysproperty key="sbe.decode.unknown.enum.values" value="true"/>
                   </sbe-tool>
                   <!-- An encoder states the oldest version that has its block, so that older releases read it. Whoever appends tagged terms states version 2. -->
+                  <replace dir="${sbe.output}" token="SCHEMA_VERSION = 6;" value="SCHEMA_VERSION = 1;"/>
                   <replace dir="${sbe.output}" token="SCHEMA_VERSION = 5;" value="SCHEMA_VERSION = 1;"/>
                   <replace dir="${sbe.output}" token="SCHEMA_VERSION = 4;" value="SCHEMA_VERSION = 1;"/>
                   <replace dir="${sbe.output}" token="SCHEMA_VERSION = 1;" value="SCHEMA_VERSION = 0;">
