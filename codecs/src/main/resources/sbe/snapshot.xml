@@ -381,6 +381,10 @@
     <sbe:message name="DefaultedTradesRecord" id="98" sinceVersion="4" description="The trades of the preceding TradeChunk after which one of their accounts left a loss unpaid">
         <field name="tradeBits" id="6712" type="int64" description="A bit for each, the lowest for the first"/>
     </sbe:message>
+    <sbe:message name="CountedPriceRecord" id="105" sinceVersion="6" description="A trade of the preceding TradeChunk that lay beyond a price band, and the edge at which it counts; oldest first">
+        <field name="tradeId" id="1003" type="OrderId"/>
+        <field name="price" id="44" type="Price"/>
+    </sbe:message>
     <sbe:message name="AssetRecord" id="59" sinceVersion="2" description="In order of asset id; its balances follow">
         <field name="assetId" id="5806" type="Id"/>
         <field name="decimals" id="5804" type="uint8"/>

@@ -77,7 +77,7 @@ public record Rules(int version) {
         LIVE_PRICES(6),
         /** A price band limits only the aggressor's losing side. A trade beyond the other edge counts as one at that edge. */
         ONE_SIDED_BANDS(7),
-        /** No market order trades beyond the collar. */
+        /** Neither a market order nor a triggered order trades beyond the collar. */
         COLLARED_MARKET_ORDERS(7),
         /** A market order ranks at its worst price in an uncross, and the last trade price settles a tie. */
         SINGLE_PRICE_AUCTIONS(7),

@@ -117,7 +117,7 @@ class EngineAllocationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"LOG, false, 3", "FLOW, false, 4", "LOG, true, 6"})
+    @CsvSource({"LOG, false, 3", "FLOW, false, 4", "LOG, true, 7"})
     void shouldAllocateNothingInTheSteadyState(ClockMode clockMode, boolean inBundles, int rulesVersion) {
         isBundling = inBundles;
         EngineFixture log = new EngineFixture(clockMode);
@@ -139,7 +139,7 @@ class EngineAllocationTest {
         log.asset(10, "USD").asset(11, "BTC").cleared(3, "BTC-USD", ClearingTerms.spot(11, 10, 100, 200));
         log.cleared(4, "PERP", ClearingTest.PERPETUAL.withMarkInterval(1)).mark(4, 1000);
         log.account(4, "weak").cleared(5, "GAP", ClearingTest.PERPETUAL).mark(5, 1000);
-        if (rulesVersion == 6) {
+        if (rulesVersion >= 6) {
             log.command("IndexRequest", "instrumentId", 4, "price", 999);
             log.command("FundingTermsRequest", "instrumentId", 4, "fundingIntervalMs", 1_000);
         }

@@ -1,6 +1,7 @@
 package org.tallystick.engine.index;
 
 import java.util.BitSet;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -53,6 +54,9 @@ public final class RecentTrades {
 
     /** From the first id that a restore skipped to the one after the last. */
     private final NavigableMap<Long, Long> gaps = new TreeMap<>();
+
+    /** By number in the ring, the few trades that count at another price than their own. */
+    private final NavigableMap<Long, Long> countedPrices = new TreeMap<>();
 
     private final int capacity;
     private int feeRows;
@@ -118,6 +122,12 @@ public final class RecentTrades {
             table.set(claim(lastId + 1), IDS, 0);
             fees(0, 0);
         }
+    }
+
+    /** Lets a trade, by its number in the ring, count at another price than its own. */
+    public void countAt(long number, long price) {
+        countedPrices.headMap(firstId()).clear();
+        countedPrices.put(number, price);
     }
 
     /** Notes the fees of the trade that was just added. Every trade needs it, because its row was that of another. */
@@ -194,6 +204,7 @@ public final class RecentTrades {
         boolean isThere = number >= firstId() && number <= lastId;
         if (isThere) {
             read(table, feeRows == 0 ? NO_FEES : fees, rowOf(number), tradeId, into);
+            into.countedPrice = countedPrice(countedPrices, number, into.price);
         }
         return isThere;
     }
@@ -215,7 +226,7 @@ public final class RecentTrades {
                     && table.get(row, QUANTITY) > 0
                     && isOpen.test(idAt(ids, 0))
                     && isOpen.test(idAt(ids, 1))) {
-                prices.addLong(table.get(row, PRICE));
+                prices.addLong(countedPrice(countedPrices, number, table.get(row, PRICE)));
                 orderIds.addLong(Math.max(table.get(row, ORDER_ID), table.get(row, ORDER_ID + 1)));
             }
         }
@@ -262,13 +273,19 @@ public final class RecentTrades {
         long last = lastId;
         int firstRow = rowOf(first);
         MutableLong next = new MutableLong(first);
+        Map<Long, Long> copiedPrices = new TreeMap<>(countedPrices);
         return into -> {
             long tradeId = next.getAndIncrement();
             if (tradeId <= last) {
                 read(copied, copiedFees, firstRow + (int) (tradeId - first) & capacity - 1, tradeId, into);
+                into.countedPrice = countedPrice(copiedPrices, tradeId, into.price);
             }
             return tradeId <= last;
         };
+    }
+
+    private static long countedPrice(Map<Long, Long> prices, long number, long own) {
+        return prices.isEmpty() ? own : prices.getOrDefault(number, own);
     }
 
     private static void read(Rows from, Rows feesFrom, int row, long tradeId, RecentTrade into) {

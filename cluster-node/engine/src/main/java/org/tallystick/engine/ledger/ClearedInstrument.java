@@ -90,6 +90,7 @@ public final class ClearedInstrument {
     private SettlementTerms settlementTerms = SettlementTerms.NONE;
     private OrderBook book;
     private BooleanSupplier isCall;
+    private QuoteLoss.ParkedPegs parkedPegs;
     private int ordersThroughMark;
     private Divisor tick;
     private Divisor lot;
@@ -220,14 +221,19 @@ public final class ClearedInstrument {
         settlementTerms = terms;
     }
 
-    /** Sets the instrument's book, and what tells whether the instrument is in a call phase. */
-    public void quotedBy(OrderBook quotes, BooleanSupplier isInCall) {
+    /** Connects the instrument's book, its parked pegs, and whether it is in a call phase. */
+    public void quotedBy(OrderBook quotes, QuoteLoss.ParkedPegs pegs, BooleanSupplier isInCall) {
         book = quotes;
+        parkedPegs = pegs;
         isCall = isInCall;
     }
 
     OrderBook book() {
         return book;
+    }
+
+    QuoteLoss.ParkedPegs parkedPegs() {
+        return parkedPegs;
     }
 
     boolean isCall() {

@@ -2,23 +2,16 @@ package org.tallystick.engine.ledger;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.agrona.collections.Long2LongCounterMap;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.clearing.SettlementTerms;
 import org.tallystick.engine.book.BookSide;
 import org.tallystick.engine.book.Levels;
-import org.tallystick.engine.book.OrderBook;
-import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.request.EngineClock;
-import org.tallystick.engine.request.NewOrder;
 
 /** The derivatives of one asset whose mark price may be wrong, and the collateral that this locks. It is not part of the state. */
 final class DoubtfulPrices {
-    /** The orders that count with their size. Every order of an account may ask, so the walk must be short. */
-    private static final int MOST_ORDERS = 1024;
-
-    /** The same for price levels, which version 6 counts instead. */
+    /** The price levels that count with their size under version 6. */
     private static final int MOST_LEVELS = 256;
 
     private final EngineClock clock;
@@ -27,9 +20,6 @@ final class DoubtfulPrices {
     private final ExactNumber lossOfOne = new ExactNumber();
     private final ExactNumber scratch = new ExactNumber();
     private final ExactNumber other = new ExactNumber();
-
-    /** By account, what a walk has counted of its reduce-only quotes. Looked up, and never walked through. */
-    private final Long2LongCounterMap reduced = new Long2LongCounterMap(0);
 
     /** Includes all that are stale, up to {@link #validUntilNs}. Every order asks, so the list is rarely rebuilt. */
     private final List<ClearedInstrument> stale = new ArrayList<>();
@@ -132,13 +122,20 @@ final class DoubtfulPrices {
                 .atLeast(other);
     }
 
-    /** What an account's futures lose at the quotes that their mark prices cannot follow. Stale ones are left out. */
-    long lossAtQuotes(int accountId, boolean byRisk) {
+    /**
+     * What an account's futures lose at the quotes that their mark prices cannot follow. Stale ones are left out.
+     *
+     * @param byOrders null under version 6, which counts price levels outside call phases
+     */
+    long lossAtQuotes(int accountId, QuoteLoss byOrders) {
         loss.set(0);
         for (int i = quotedThroughMark.size() - 1; i >= 0; i--) {
             ClearedInstrument each = quotedThroughMark.get(i);
             if (!each.guard().isStale()) {
-                loss.add(findLossAtQuotes(each, accountId, byRisk ? MOST_ORDERS : MOST_LEVELS, byRisk));
+                loss.add(
+                        byOrders == null
+                                ? findLossAtQuotes(each, accountId, MOST_LEVELS)
+                                : byOrders.find(each, accountId));
             }
         }
         return loss.saturated();
@@ -148,27 +145,21 @@ final class DoubtfulPrices {
     long lossAtBestQuotes(int accountId) {
         loss.set(0);
         for (int i = quotedThroughMark.size() - 1; i >= 0; i--) {
-            loss.add(findLossAtQuotes(quotedThroughMark.get(i), accountId, 0, false));
+            loss.add(findLossAtQuotes(quotedThroughMark.get(i), accountId, 0));
         }
         return loss.saturated();
     }
 
     /**
-     * A long is valued at the asks, and a short at the bids: a quote that is out of line can be traded against. After the quotes
-     * that count with their size, the next one values all lots that are left, so small quotes cannot hide large ones. The quoters'
-     * own order losses then cap the result, so a lock never exceeds what the quoters have at stake.
-     *
-     * @param sized  how many quotes count with their size
-     * @param byRisk whether a quote is an order in any phase; otherwise it is a price level outside call phases
+     * As {@link QuoteLoss} under older rules, with so many price levels that count with their size.
      */
-    private ExactNumber findLossAtQuotes(ClearedInstrument future, int accountId, int sized, boolean byRisk) {
+    private ExactNumber findLossAtQuotes(ClearedInstrument future, int accountId, int sizedLevels) {
         int direction = future.direction(accountId);
         lossOfOne.set(0);
-        if (direction == 0 || !future.isProtected() || !byRisk && future.isCall()) {
+        if (direction == 0 || !future.isProtected() || future.isCall()) {
             return lossOfOne;
         }
-        OrderBook book = future.book();
-        BookSide quotes = book.side(direction < 0);
+        BookSide quotes = future.book().side(direction < 0);
         long mark = future.prices().mark;
         long furthest = Contract.share(mark, SettlementTerms.DEFAULT_MAX_BASIS_PPM);
         long lotSize = future.contract().units().lotSize();
@@ -181,34 +172,13 @@ final class DoubtfulPrices {
             if (ticks == future.withinBand(ticks) || (mark - ticks) * direction <= 0) {
                 break;
             }
-            int order = book.levels().head(level);
-            do {
-                ExactNumber lots = visited < sized
-                        ? scratch.set((byRisk ? tradable(future, order) : quotes.quantity(level)) / lotSize)
-                                .atMost(lotsLeft)
-                        : scratch.set(lotsLeft);
-                lotsLeft.subtract(lots);
-                lossOfOne.add(future.contract().value(lots, Math.min((mark - ticks) * direction, furthest)));
-                visited++;
-                order = book.orders().next(order);
-            } while (byRisk && order != Orders.NONE && lotsLeft.signum() > 0);
+            ExactNumber lots = visited < sizedLevels
+                    ? scratch.set(quotes.quantity(level) / lotSize).atMost(lotsLeft)
+                    : scratch.set(lotsLeft);
+            lotsLeft.subtract(lots);
+            lossOfOne.add(future.contract().value(lots, Math.min((mark - ticks) * direction, furthest)));
+            visited++;
         }
-        if (!reduced.isEmpty()) {
-            reduced.clear();
-        }
-        return sized > 0 && visited > sized ? lossOfOne.atMost(future.orderLosses(direction < 0 ? 0 : 1)) : lossOfOne;
-    }
-
-    /** The open quantity of a quote. An account's reduce-only quotes together reach only as far as its position. */
-    private long tradable(ClearedInstrument future, int order) {
-        Orders orders = future.book().orders();
-        if ((orders.flags(order) & NewOrder.REDUCE_ONLY) == 0) {
-            return orders.leavesQty(order);
-        }
-        int quoter = orders.accountId(order);
-        long before = reduced.get(quoter);
-        long quantity = Math.min(orders.leavesQty(order), future.reducible(quoter, orders.isBuy(order), before));
-        reduced.addAndGet(quoter, Math.min(quantity, Long.MAX_VALUE - before));
-        return quantity;
+        return visited > MOST_LEVELS ? lossOfOne.atMost(future.orderLosses(direction < 0 ? 0 : 1)) : lossOfOne;
     }
 }

@@ -43,6 +43,7 @@ public final class Ledger {
     private final Balances balances;
     private final Positions positions;
     private final Holdings holdings;
+    private final QuoteLoss quoteLoss = new QuoteLoss();
     private int[] positionsOfParticipant = {};
     private boolean keepsCover;
     private boolean isFair;
@@ -162,7 +163,10 @@ public final class Ledger {
     long locked(Asset asset, int accountId) {
         long stale = lockedByStale(asset, accountId);
         return measuresGuards
-                ? stale + Math.min(asset.doubtfulPrices.lossAtQuotes(accountId, locksByRisk), Long.MAX_VALUE - stale)
+                ? stale
+                        + Math.min(
+                                asset.doubtfulPrices.lossAtQuotes(accountId, locksByRisk ? quoteLoss : null),
+                                Long.MAX_VALUE - stale)
                 : stale;
     }
 

@@ -180,7 +180,7 @@ final class Cascades {
             return;
         }
         budget.beginTurn(participantId);
-        executions.move(instrument, order, Standing.ACTIVE, RestateReason.ACTIVATED);
+        executions.activate(instrument, order);
         executions.followPositions();
         budget.endTurn();
         elect(instrument);

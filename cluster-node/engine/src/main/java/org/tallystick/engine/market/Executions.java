@@ -83,6 +83,11 @@ final class Executions {
         move(instrument, order, standing, orders.price(order), reason);
     }
 
+    /** Executes a triggered order that has left its queue. */
+    void activate(Instrument instrument, int order) {
+        move(instrument, order, Standing.ACTIVE, bands.triggeredLimit(instrument, order), RestateReason.ACTIVATED);
+    }
+
     /** The same to another price. An order that is cancelled instead shows the price that it had. */
     void move(Instrument instrument, int order, Standing standing, long price, RestateReason reason) {
         work++;

@@ -211,7 +211,7 @@ public final class Instrument {
 
     void cleared(ClearedInstrument clearing) {
         cleared = clearing;
-        clearing.quotedBy(book, this::isCall);
+        clearing.quotedBy(book, (isBuy, visitor) -> PegPrices.forEachParked(this, isBuy, visitor), this::isCall);
     }
 
     public boolean isDerivative() {

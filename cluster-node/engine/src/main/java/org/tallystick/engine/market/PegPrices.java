@@ -2,11 +2,13 @@ package org.tallystick.engine.market;
 
 import static org.tallystick.engine.book.SpecialTerms.ABSENT;
 
+import org.agrona.collections.LongLongConsumer;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.Term;
+import org.tallystick.engine.ledger.QuoteLoss;
 import org.tallystick.engine.request.NewOrder;
 
 /** Works out the price of a pegged order from the best unpegged bid and ask. It changes no order. */
@@ -53,6 +55,11 @@ final class PegPrices {
 
     /** The price of a peg in the book as {@link #lookAtBook} saw it last. */
     long price(Instrument instrument, int peg) {
+        return price(instrument, orders, peg);
+    }
+
+    private static long price(Instrument instrument, Orders orders, int peg) {
+        OrderTerms terms = orders.terms();
         return price(
                 instrument,
                 orders.isBuy(peg),
@@ -65,6 +72,31 @@ final class PegPrices {
         SpecialOrders special = instrument.special();
         special.bid = instrument.isCall() ? NO_PRICE : instrument.book().bestUnpeggedPrice(true);
         special.ask = instrument.isCall() ? NO_PRICE : instrument.book().bestUnpeggedPrice(false);
+    }
+
+    /** See {@link QuoteLoss.ParkedPegs}. It examines the oldest pegs only, and leaves what {@link #lookAtBook} saw. */
+    static void forEachParked(Instrument instrument, boolean isBuy, LongLongConsumer visitor) {
+        SpecialOrders special = instrument.special();
+        if (special == null || special.pegs.size() == 0) {
+            return;
+        }
+        Orders orders = instrument.book().orders();
+        long bid = special.bid;
+        long ask = special.ask;
+        special.bid = instrument.book().bestUnpeggedPrice(true);
+        special.ask = instrument.book().bestUnpeggedPrice(false);
+        int peg = special.pegs.first();
+        for (int left = QuoteLoss.MOST_ORDERS; left > 0 && peg != Orders.NONE; left--) {
+            long price = orders.isBuy(peg) == isBuy && orders.price(peg) == NO_PRICE
+                    ? price(instrument, orders, peg)
+                    : NO_PRICE;
+            if (price != NO_PRICE) {
+                visitor.accept(peg, price);
+            }
+            peg = special.pegs.next(peg);
+        }
+        special.bid = bid;
+        special.ask = ask;
     }
 
     /** Sets the signals of the book as {@link #lookAtBook} saw it last. Returns those that can move a peg. */
@@ -128,8 +160,11 @@ final class PegPrices {
         if (from == to) {
             return instrument.ticks(from);
         }
-        long half = instrument.ticks(to) - instrument.ticks(from) >>> 1;
-        return buy ? instrument.ticks(from) + half : instrument.ticks(to) - half;
+        // Outside continuous trading, the book may be crossed.
+        long low = instrument.ticks(Math.min(from, to));
+        long high = instrument.ticks(Math.max(from, to));
+        long half = high - low >>> 1;
+        return buy ? low + half : high - half;
     }
 
     private static long price(Instrument instrument, boolean buy, long type, long offset, long limit) {

@@ -81,6 +81,9 @@ public final class PostTradeEffects {
         }
         if (keepsTrades) {
             recent.add(tradeId, price, quantity, orders, buy, sell);
+            if (instrument.currentPrice() != price) {
+                recent.countAt(recent.numberOf(tradeId), instrument.currentPrice());
+            }
         }
         for (TradeEffect effect : effects) {
             effect.onTrade(tradeId, price, quantity, buy, sell, aggressor);

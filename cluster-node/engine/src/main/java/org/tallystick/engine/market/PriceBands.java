@@ -57,6 +57,19 @@ final class PriceBands {
                 : furthest;
     }
 
+    /** The limit with which a triggered order executes. The collar has not checked that limit, so it caps it now. */
+    long triggeredLimit(Instrument instrument, int order) {
+        long limit = orders.price(order);
+        boolean buy = orders.isBuy(order);
+        PriceProtection protection = instrument.protection();
+        return collarsMarketOrders
+                        && protection != null
+                        && limit != Instrument.NO_PRICE
+                        && !protection.isInCollar(buy, limit)
+                ? protection.collar(buy)
+                : limit;
+    }
+
     private long withinBands(Instrument instrument, int taker, long limit) {
         boolean buy = orders.isBuy(taker);
         PriceProtection protection = instrument.protection();

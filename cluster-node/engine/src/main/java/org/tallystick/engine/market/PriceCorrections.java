@@ -49,7 +49,7 @@ final class PriceCorrections {
         }
         trailingStops.catchUp(instrument);
         RecentTrades recent = effects.recent();
-        long busted = trade.price;
+        long busted = trade.countedPrice;
         StandingTrades standing = recent.standing(instrument.id(), given.nextTradeId(), isOpen);
         long newest = standing.newest();
         boolean wasCurrent =
@@ -62,8 +62,8 @@ final class PriceCorrections {
                     newest != NO_PRICE);
         }
         if (wasCurrent || isVoid) {
-            long onTick = instrument.definition().nearestPrice(busted);
-            recentre(instrument, onTick, isVoid);
+            long onTick = instrument.definition().nearestPrice(trade.price);
+            recentre(instrument, instrument.definition().nearestPrice(busted), isVoid);
             forgetForMarks(instrument, last -> last == onTick);
         }
         trailingStops.restartBehind(instrument, busted, wasCurrent, standing);

@@ -4,6 +4,10 @@ package org.tallystick.engine.request;
 public final class RecentTrade {
     public long tradeId;
     public long price;
+
+    /** The price at which it counts for the current price: its own, or the edge of the band that it lies beyond. */
+    public long countedPrice;
+
     public long quantity;
     public boolean isBusted;
     public int instrumentId;

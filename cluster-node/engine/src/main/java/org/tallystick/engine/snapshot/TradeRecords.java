@@ -1,12 +1,16 @@
 package org.tallystick.engine.snapshot;
 
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.MutableInteger;
+import org.tallystick.codecs.snapshot.CountedPriceRecordDecoder;
+import org.tallystick.codecs.snapshot.CountedPriceRecordEncoder;
 import org.tallystick.codecs.snapshot.DefaultedTradesRecordDecoder;
 import org.tallystick.codecs.snapshot.DefaultedTradesRecordEncoder;
 import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
@@ -70,8 +74,12 @@ final class TradeRecords implements SnapshotPart {
         TradeChunkEncoder.TradesEncoder group =
                 chunk.wrapAndApplyHeader(buffer, 0, header).tradesCount(TRADES_PER_CHUNK);
         long defaulted = 0;
+        List<long[]> counted = new ArrayList<>();
         for (int i = 0; i < TRADES_PER_CHUNK && cursor.test(trade); i++) {
             defaulted |= trade.isDefaulted ? 1L << i : 0;
+            if (trade.countedPrice != trade.price) {
+                counted.add(new long[] {trade.tradeId, trade.countedPrice});
+            }
             chunk.firstTradeId(trade.tradeId - i);
             group.next()
                     .price(trade.price)
@@ -98,6 +106,21 @@ final class TradeRecords implements SnapshotPart {
                             .tradeBits(defaulted),
                     sink);
         }
+        for (long[] each : counted) {
+            SnapshotParts.emit(
+                    new CountedPriceRecordEncoder()
+                            .wrapAndApplyHeader(buffer, 0, header)
+                            .tradeId(each[0])
+                            .price(each[1]),
+                    sink);
+        }
+    }
+
+    private void readCountedPrice(CountedPriceRecordDecoder record) {
+        if (record.tradeId() < firstOfChunk || record.tradeId() >= trade.tradeId) {
+            throw new SnapshotException("bad counted price of trade " + record.tradeId());
+        }
+        recent.countAt(record.tradeId(), record.price());
     }
 
     private void readDefaulted(long bits) {
@@ -116,6 +139,11 @@ final class TradeRecords implements SnapshotPart {
             readDefaulted(new DefaultedTradesRecordDecoder()
                     .wrapAndApplyHeader(from, offset, new MessageHeaderDecoder())
                     .tradeBits());
+            return true;
+        }
+        if (templateId == CountedPriceRecordDecoder.TEMPLATE_ID) {
+            readCountedPrice(
+                    new CountedPriceRecordDecoder().wrapAndApplyHeader(from, offset, new MessageHeaderDecoder()));
             return true;
         }
         if (templateId != TradeChunkDecoder.TEMPLATE_ID) {

@@ -122,6 +122,10 @@ final class GuardMaker extends SituationMaker {
         }
         flow.accept(limit(anybody(), opposite(side), mark(), 2 * listing.minQty()));
         take(side, worse(side, dice.between(-3, 1)), dice.between(1, 3) * listing.minQty());
+        if (shadow.rulesVersion() >= 7 && dice.percent(40)) {
+            restoreSometimes();
+            money.bustIfAny().forEach(flow);
+        }
     }
 
     /** A market order meets orders on both sides of the collar, with or without a wider band. */
@@ -137,6 +141,11 @@ final class GuardMaker extends SituationMaker {
         if (dice.percent(50)) {
             OrdType type = dice.percent(70) ? OrdType.MARKET : OrdType.MARKET_TO_LIMIT;
             flow.accept(order(anybody(), side, type, TimeInForce.DAY, 3 * listing.minQty()));
+        } else if (dice.percent(50)) {
+            flow.accept(order(anybody(), side, OrdType.STOP_LIMIT, TimeInForce.GTC, 3 * listing.minQty())
+                    .at(worse(side, 4))
+                    .with(StatedTerms.NONE.with(StatedTerm.STOP_PRICE, mark()))
+                    .flagged(Request.New.ON_MARK));
         } else {
             take(side, worse(side, 4), 3 * listing.minQty());
         }
@@ -191,14 +200,21 @@ final class GuardMaker extends SituationMaker {
         flow.accept(limit(account, opposite(side), worse(side, ticks + 4), dice.between(1, 10) * listing.minQty()));
     }
 
-    /** One position backs several reduce-only quotes, and a call phase may begin. */
+    /** One position backs several reduce-only quotes, a peg joins them, and a call phase may begin. */
     private void quoteInAnyPhase(Side side, long ticks) {
         int quoter = funded(holder());
         for (int i = closing(quoter) == side ? dice.between(0, 3) : 0; i > 0; i--) {
             flow.accept(
                     limit(quoter, side, worse(side, ticks + 4), part(quoter)).flagged(Request.New.REDUCE_ONLY));
         }
-        if (dice.percent(40)) {
+        if (dice.percent(70)) {
+            flow.accept(order(quoter, side, OrdType.PEGGED, TimeInForce.GTC, listing.minQty())
+                    .at(worse(side, ticks + dice.between(3, 6)))
+                    .with(StatedTerms.NONE
+                            .with(StatedTerm.PEG_TYPE, (side == Side.BUY ? PegType.BID : PegType.ASK).value())
+                            .with(StatedTerm.PEG_OFFSET, side == Side.BUY ? 1L : -1L)));
+        }
+        if (dice.percent(50)) {
             flow.accept(new Request.ChangePhase(listing.id(), TradingPhase.PRE_OPEN));
         }
     }

@@ -120,7 +120,7 @@ class RareFlowsTest extends ScriptedFlows {
     }
 
     @Test
-    void shouldNotSellToABidAtTheGreatestPriceBeyondTheBand() {
+    void shouldCountASaleToABidAtTheGreatestPriceAtTheEdgeOfTheBand() {
         Fields instrument = Fields.of("").with("instrumentId", 1);
         List<Event> events = assertAlikeUnderNewestRules(
                 OPEN,
@@ -130,7 +130,8 @@ class RareFlowsTest extends ScriptedFlows {
                 order(1, Side.BUY, OrdType.LIMIT, Long.MAX_VALUE, StatedTerms.NONE),
                 order(2, Side.SELL, OrdType.LIMIT, 5L, StatedTerms.NONE));
 
-        assertEquals(CancelReason.PRICE_BAND, ((Event.Cancelled) events.get(1)).reason());
+        assertEquals(Long.MAX_VALUE, ((Event.Trade) events.get(1)).price());
+        assertEquals(6, ((Event.Told) events.get(2)).fields().number("price"));
     }
 
     /** A replace gives the instrument its first order with terms. Then the call fills, and its orders are counted. */

@@ -142,7 +142,7 @@ class RareLimitsTest extends ScriptedFlows {
 
     /**
      * Each market buy fills a sell whose partner is a higher bid than the next one's. So each search leaves out one market
-     * order, and the next finds a higher price.
+     * order, and the next finds a higher price. Only version 6 repeats the search.
      */
     @ParameterizedTest
     @ValueSource(ints = {7, 8})
@@ -172,7 +172,7 @@ class RareLimitsTest extends ScriptedFlows {
         requests.add(limit(3, maker, Side.SELL, 1_000, 1));
         requests.add(new Request.Uncross(3, null));
 
-        long funded = assertAlike(underNewestRules(maker, 100, 100), requests).stream()
+        long funded = assertAlike(underNewestRules(maker, 100, 100).withRules(6), requests).stream()
                 .filter(event ->
                         event instanceof Event.Restated restated && restated.reason() == RestateReason.ACTIVATED)
                 .count();
@@ -186,12 +186,13 @@ class RareLimitsTest extends ScriptedFlows {
      */
     @ParameterizedTest
     @CsvSource({
-        "255,500,755000", // The last bid is the 256th level, and counts with its size.
-        "256,500,1539640", // Small bids do not hide it. The result is the bidder's order loss.
-        "256,1,546630", // Small bids alone lock no more than the bidder has at stake.
-        "256,6000,10000000" // No more than the whole position counts.
+        "6,255,500,755000", // Under version 6, the last bid is the 256th level, and counts with its size.
+        "6,256,500,1539640", // Small bids do not hide it. The result is the bidder's order loss.
+        "6,256,1,546630", // Small bids alone lock no more than the bidder has at stake.
+        "6,256,6000,10000000", // No more than the whole position counts.
+        "7,1024,100,2770776" // Under version 7, the last bid is the 1,025th order.
     })
-    void shouldLockByTheQuotesBeyondThe256thLevel(int smallBids, long lastLots, long locked) {
+    void shouldLockByTheQuotesBeyondThoseThatCountWithTheirSize(int rules, int smallBids, long lastLots, long locked) {
         Fields future = Fields.of("").with("instrumentId", 3);
         Request index = command("IndexRequest", future.with("price", 100_000));
         List<Request> requests = new ArrayList<>(List.of(
@@ -219,7 +220,9 @@ class RareLimitsTest extends ScriptedFlows {
         requests.add(payment("WithdrawalRequest", 1, 20_000_000 - locked + 1));
         requests.add(payment("WithdrawalRequest", 1, 20_000_000 - locked));
 
-        List<Event> events = assertAlike(underNewestRules(2, 100, 100), requests);
+        MarketTerms terms =
+                new MarketTerms(underNewestRules(2, 100, 100).listings(), 2, 0, rules, false, 2_000, 2_000, 100, 100);
+        List<Event> events = assertAlike(terms, requests);
 
         assertEquals(
                 "TransferBooked",

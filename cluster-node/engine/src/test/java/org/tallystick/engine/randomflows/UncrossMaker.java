@@ -157,7 +157,7 @@ final class UncrossMaker extends SituationMaker {
                     .flagged(hasMark ? EXIT : 0));
         }
         send(about("ProtectionRequest").with("collar", 1).with("minTicks", dice.between(1, 3)));
-        if (dice.percent(50)) {
+        if (dice.percent(70)) {
             send(about("ReferencePriceRequest").with("price", price(side())));
         }
     }

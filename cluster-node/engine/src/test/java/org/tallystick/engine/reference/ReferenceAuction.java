@@ -125,7 +125,7 @@ public record ReferenceAuction(Rule rule, Long price, BigInteger volume, BigInte
             }
             equallyNear = nearer == 0 || nearer > 0 && equallyNear;
         }
-        if (book.currentPrice == null) {
+        if (book.currentPrice == null && !equallyNear) {
             return nearest.by(Rule.NEAREST_TO_MIDDLE);
         }
         return nearest.by(equallyNear ? Rule.HIGHER_OF_EQUALLY_NEAR : Rule.NEAREST_TO_LAST_PRICE);

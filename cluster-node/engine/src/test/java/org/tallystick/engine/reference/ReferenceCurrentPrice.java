@@ -35,8 +35,9 @@ record ReferenceCurrentPrice(ReferenceMarket market, ReferenceInstrument instrum
         boolean isEarlier =
                 market.noteIf(trade.tradeId() <= instrument.givenAfterTradeId, RareCase.BUST_BEFORE_GIVEN_PRICE);
         trailFirst();
-        Long price = trade.price();
-        List<Long> standing = standingTrades().stream().map(Event.Trade::price).toList();
+        Long price = countedPrice(trade);
+        market.noteIf(price != trade.price(), RareCase.BUST_OF_TRADE_BEYOND_BAND);
+        List<Long> standing = standingTrades().stream().map(this::countedPrice).toList();
         boolean isVoid = !standing.contains(price) && !price.equals(instrument.givenPrice);
         boolean changes = !isEarlier
                 && price.equals(instrument.triggerPrice())
@@ -53,9 +54,13 @@ record ReferenceCurrentPrice(ReferenceMarket market, ReferenceInstrument instrum
         }
         if (changes || market.noteIf(isVoid, RareCase.BUST_VOIDS_EARLIER_PRICE)) {
             instrument.protection.recentre(market, instrument.listing.nearestPrice(price), isVoid);
-            forget(price);
+            forget(trade.price());
         }
         restartBehind(price, changes);
+    }
+
+    private Long countedPrice(Event.Trade trade) {
+        return market.countedPrices.get(trade.tradeId());
     }
 
     private boolean isReached(ReferenceOrder stop, long stopPrice) {
@@ -98,7 +103,7 @@ record ReferenceCurrentPrice(ReferenceMarket market, ReferenceInstrument instrum
         }
         return trades.stream()
                 .limit(later + 1L)
-                .map(Event.Trade::price)
+                .map(this::countedPrice)
                 .reduce(stop.isBuy() ? Math::min : Math::max)
                 .orElse(null);
     }

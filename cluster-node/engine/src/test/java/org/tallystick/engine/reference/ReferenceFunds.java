@@ -265,6 +265,12 @@ record ReferenceFunds(ReferenceMarket market) {
     /** An elected order is about to count. If it fails, it is cancelled or waits at a band, and this returns true. */
     boolean cancelIfUnfunded(ReferenceOrder order) {
         ReferenceOrder active = order.copy();
+        Long collar =
+                market.isVersion7() ? market.instrumentOf(order).protection.collar(order.isBuy()) : null;
+        if (collar != null && order.price != null && order.accepts(collar)) {
+            market.noteIf(!collar.equals(order.price), RareCase.TRIGGERED_LIMIT_CAPPED);
+            active.price = collar;
+        }
         if (market.noteIf(cancelIfFails(order, active), RareCase.ELECTED_ORDER_FAILED)) {
             return true;
         }

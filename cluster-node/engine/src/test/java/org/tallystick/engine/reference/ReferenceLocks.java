@@ -4,11 +4,15 @@ import static java.math.BigInteger.ZERO;
 
 import java.math.BigInteger;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.tallystick.codecs.types.ClearingKind;
+import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.Standing;
+import org.tallystick.codecs.types.TradingPhase;
 
 /** What doubtful prices lock of an account's available balance from version 6 on: "Locks" in section 7 of {@code docs/reference/clearing.md}. */
 record ReferenceLocks(ReferenceMargins margins) {
@@ -61,7 +65,9 @@ record ReferenceLocks(ReferenceMargins margins) {
         TreeMap<Long, List<ReferenceOrder>> side = isShort ? derivative.buys : derivative.sells;
         Map<Integer, BigInteger> reducible = new HashMap<>();
         Collection<List<ReferenceOrder>> quotes = byOrders
-                ? ReferenceInstrument.inOrder(side).stream().map(List::of).toList()
+                ? withParkedPegs(derivative, side, isShort).stream()
+                        .map(List::of)
+                        .toList()
                 : side.values();
         for (List<ReferenceOrder> quote : quotes) {
             long price = quote.get(0).price;
@@ -70,6 +76,7 @@ record ReferenceLocks(ReferenceMargins margins) {
                 break;
             }
             levels++;
+            margins.market().noteIf(quote.get(0).standing == Standing.PARKED, RareCase.LOCK_BY_PARKED_PEG);
             BigInteger size = byOrders ? tradable(quote.get(0), reducible) : ReferenceInstrument.sum(quote);
             BigInteger quantity = levels > sized ? left : size.min(left);
             long distance = isShort ? price - contract.mark : contract.mark - price;
@@ -80,6 +87,23 @@ record ReferenceLocks(ReferenceMargins margins) {
         margins.market().noteIf(levels > 0 && left.signum() > 0, RareCase.LOCK_LIMITED_BY_QUOTED_SIZE);
         margins.market().noteIf(levels > 0 && derivative.isCall(), RareCase.LOCK_IN_CALL_PHASE);
         return levels > sized ? loss.min(orderLosses(derivative, isShort)) : loss;
+    }
+
+    /** The orders of one side, best first. Outside continuous trading, they include parked pegs at the prices that they would have. */
+    private List<ReferenceOrder> withParkedPegs(
+            ReferenceInstrument derivative, TreeMap<Long, List<ReferenceOrder>> side, boolean buy) {
+        List<ReferenceOrder> quotes = ReferenceInstrument.inOrder(side);
+        derivative.ofType(OrdType.PEGGED).stream()
+                .limit(derivative.phase == TradingPhase.CONTINUOUS ? 0 : MOST_ORDERS)
+                .filter(peg -> peg.isBuy() == buy && peg.price == null)
+                .forEach(peg -> {
+                    ReferenceOrder priced = peg.copy();
+                    priced.price = ReferencePegs.inAnyPhase(derivative).priceOf(peg);
+                    quotes.add(priced);
+                });
+        quotes.removeIf(quote -> quote.price == null);
+        quotes.sort(Comparator.comparing(quote -> buy ? -quote.price : quote.price));
+        return quotes;
     }
 
     /** {@code reducible} has, by account, the position that its better reduce-only quotes have left. */

@@ -51,6 +51,10 @@ final class ReferenceMarket {
     final Map<Integer, Fields> assets = new TreeMap<>();
 
     final Map<Long, Event.Trade> recentTrades = new HashMap<>();
+
+    /** By trade id, the price at which each counts for the current price. */
+    final Map<Long, Long> countedPrices = new HashMap<>();
+
     final Set<Long> bustedTrades = new HashSet<>();
     final List<Event> reports = new ArrayList<>();
     final Set<RareCase> rareCases = EnumSet.noneOf(RareCase.class);

@@ -11,9 +11,11 @@ import org.tallystick.codecs.types.OrdType;
  */
 record ReferencePegs(ReferenceInstrument instrument, BigInteger bid, BigInteger ask) {
     static ReferencePegs of(ReferenceInstrument instrument) {
-        return instrument.isCall()
-                ? new ReferencePegs(instrument, null, null)
-                : new ReferencePegs(instrument, best(instrument, true), best(instrument, false));
+        return instrument.isCall() ? new ReferencePegs(instrument, null, null) : inAnyPhase(instrument);
+    }
+
+    static ReferencePegs inAnyPhase(ReferenceInstrument instrument) {
+        return new ReferencePegs(instrument, best(instrument, true), best(instrument, false));
     }
 
     private static BigInteger best(ReferenceInstrument instrument, boolean buy) {

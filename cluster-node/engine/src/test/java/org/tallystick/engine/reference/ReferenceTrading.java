@@ -429,6 +429,7 @@ final class ReferenceTrading {
         market.clearing.traded(trade, buy, sell);
         if (market.rulesVersion >= 3) {
             market.recentTrades.put(trade.tradeId(), trade);
+            market.countedPrices.put(trade.tradeId(), current);
         }
         market.limits.traded(trade.tradeId(), buy, price, quantity);
         market.limits.traded(trade.tradeId(), sell, price, quantity);

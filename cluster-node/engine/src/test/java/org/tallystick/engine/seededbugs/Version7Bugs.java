@@ -16,7 +16,7 @@ final class Version7Bugs {
         bug(bugs, "a worst price sets an auction price like a limit")
                 .in("market/EquilibriumPrice.java", "boolean isLastResort = !isStated", "boolean isLastResort = false");
         bug(bugs, "each reduce-only quote counts up to the whole position")
-                .in("ledger/DoubtfulPrices.java", "long before = reduced.get(quoter);", "long before = 0;");
+                .in("ledger/QuoteLoss.java", "long before = reduced.get(quoter);", "long before = 0;");
         bug(bugs, "a hold ignores what the order has prepaid")
                 .in("ledger/Holds.java", "instrument.ticks(limit), prepaid(order))", "instrument.ticks(limit), 0)");
         bug(bugs, "a rebate is rounded down for each fill")
