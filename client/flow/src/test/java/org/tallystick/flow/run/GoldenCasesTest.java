@@ -23,7 +23,7 @@ import org.tallystick.testing.Golden;
  * The rules of {@code docs/reference/matching-rules.md}, {@code docs/reference/protection.md} and {@code docs/reference/clearing.md} at work, one case a file: {@code name.flow.csv} must do what
  * {@code name.events.txt} says, which begins with the rule in words. The expected files are the specification: with
  * {@code -Dtallystick.golden.update=true} they are written anew, and then every changed line is to be checked by hand.
- * {@code name.rules-5.txt} and the like say what the flow does under those versions of the rules. Without
+ * {@code name.rules-6.txt} and the like say what the flow does under those versions of the rules. Without
  * one, a case with money does the same as under the next version, back to the version that brought its folder.
  */
 final class GoldenCasesTest {
@@ -31,8 +31,23 @@ final class GoldenCasesTest {
     private static final String FLOW = ".flow.csv";
     private static final String EVENTS = ".events.txt";
     private static final int OLDEST_RULES = 3;
-    private static final Map<String, Integer> FIRST_RULES =
-            Map.of("clearing", 3, "solvency", 4, "changes", 4, "fairness", 5, "exits", 5, "rigging", 5, "guards", 5);
+    private static final Map<String, Integer> FIRST_RULES = Map.of(
+            "clearing",
+            3,
+            "solvency",
+            4,
+            "changes",
+            4,
+            "fairness",
+            5,
+            "exits",
+            5,
+            "rigging",
+            5,
+            "guards",
+            5,
+            "promises",
+            6);
     private static final String RULE = "## ";
 
     @TempDir
@@ -49,7 +64,7 @@ final class GoldenCasesTest {
 
     @Test
     void shouldHaveAFlowForEveryExpectation() throws IOException {
-        for (String ending : List.of(EVENTS, ".rules-3.txt", ".rules-4.txt", ".rules-5.txt")) {
+        for (String ending : List.of(EVENTS, ".rules-3.txt", ".rules-4.txt", ".rules-5.txt", ".rules-6.txt")) {
             for (Path events : files(ending)) {
                 assertTrue(
                         Files.exists(Path.of(events.toString().replace(ending, FLOW))), () -> "no flow for " + events);
