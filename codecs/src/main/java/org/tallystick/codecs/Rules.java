@@ -79,7 +79,7 @@ public record Rules(int version) {
         ONE_SIDED_BANDS(7),
         /** Neither a market order nor a triggered order trades beyond the collar. */
         COLLARED_MARKET_ORDERS(7),
-        /** A market order ranks at its worst price in an uncross, and the last trade price settles a tie. */
+        /** A market order ranks at its worst price in an uncross, and the last trade price is always a candidate. */
         SINGLE_PRICE_AUCTIONS(7),
         /** An operator's reference price lasts until the next anchor. */
         RESETTING_ANCHORS(7),

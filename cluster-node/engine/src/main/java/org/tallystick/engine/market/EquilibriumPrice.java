@@ -107,9 +107,7 @@ final class EquilibriumPrice {
             trial.run(instrument, budget.uncrossSlices());
         }
         visits += trial.refreshes();
-        isLastPriceCandidate = instrument.currentPrice() != Instrument.NO_PRICE
-                && !sumMarketOrders(buys, instrument, true, Long.MIN_VALUE + 1).isZero()
-                && !sumMarketOrders(sells, instrument, false, Long.MAX_VALUE).isZero();
+        isLastPriceCandidate = instrument.currentPrice() != Instrument.NO_PRICE && admitsLastPrice(instrument);
         int lowestBid = sumBuys(instrument);
         bestVolume.clear();
         bestDistance.clear();
@@ -121,8 +119,6 @@ final class EquilibriumPrice {
             price = highest;
         } else if (sellSurplusOnly && !areLastResort || lowest == highest) {
             price = lowest;
-        } else if (uncrosses.haveOnePrice() && instrument.currentPrice() != Instrument.NO_PRICE) {
-            price = Math.max(lowest, Math.min(instrument.currentPriceOnTick(), highest));
         } else {
             reference = instrument.currentPrice() != Instrument.NO_PRICE
                     ? instrument.currentPrice()
@@ -132,6 +128,15 @@ final class EquilibriumPrice {
             price = nearest;
         }
         measure(instrument, price);
+    }
+
+    /** Whether both sides could trade at the last price. Older rules need market orders on both sides. */
+    private boolean admitsLastPrice(Instrument instrument) {
+        if (uncrosses.haveOnePrice()) {
+            return floor <= instrument.currentPriceOnTick() && instrument.currentPriceOnTick() <= ceiling;
+        }
+        return !sumMarketOrders(buys, instrument, true, Long.MIN_VALUE + 1).isZero()
+                && !sumMarketOrders(sells, instrument, false, Long.MAX_VALUE).isZero();
     }
 
     /** Finds the prices at which both sides would trade, and answers whether there are any. */

@@ -58,12 +58,12 @@ public record ReferenceAuction(Rule rule, Long price, BigInteger volume, BigInte
             return NOTHING;
         }
         left.removeIf(auction -> !auction.volume.equals(volume));
-        TreeSet<Long> stated = pricesIn(book, buys, sells);
+        TreeSet<Long> stated = pricesIn(market, book, buys, sells);
         Predicate<ReferenceAuction> isLastResort = auction -> !stated.contains(auction.price)
                 && !isWorstOfIdleOrder(buys, auction)
                 && !isWorstOfIdleOrder(sells, auction);
         if (market.noteIf(left.stream().allMatch(isLastResort), RareCase.AUCTION_AT_WORST_PRICE)) {
-            return nearest(market, book, left, buys, sells);
+            return nearest(book, left);
         }
         left.removeIf(isLastResort);
         if (left.size() == 1) {
@@ -86,7 +86,7 @@ public record ReferenceAuction(Rule rule, Long price, BigInteger volume, BigInte
         if (left.stream().allMatch(auction -> auction.surplus.signum() < 0)) {
             return lowest.by(Rule.LOWEST_OF_SELL_SURPLUS);
         }
-        return nearest(market, book, left, buys, sells);
+        return nearest(book, left);
     }
 
     /** Whether an auction's price is the worst price of a market order that the better orders would leave no volume. */
@@ -98,19 +98,9 @@ public record ReferenceAuction(Rule rule, Long price, BigInteger volume, BigInte
     }
 
     /** The last rule, among tied candidates from the lowest up. */
-    private static ReferenceAuction nearest(
-            ReferenceMarket market,
-            ReferenceInstrument book,
-            List<ReferenceAuction> left,
-            List<ReferenceOrder> buys,
-            List<ReferenceOrder> sells) {
+    private static ReferenceAuction nearest(ReferenceInstrument book, List<ReferenceAuction> left) {
         ReferenceAuction lowest = left.get(0);
         ReferenceAuction highest = left.get(left.size() - 1);
-        if (market.isVersion7() && book.currentPrice != null) {
-            long price = Math.max(lowest.price, Math.min(book.lastPriceOnTick(), highest.price));
-            market.noteIf(left.stream().noneMatch(each -> each.price == price), RareCase.AUCTION_AT_LAST_PRICE);
-            return at(buys, sells, price).by(Rule.NEAREST_TO_LAST_PRICE);
-        }
         BigInteger wanted = book.currentPrice != null
                 ? BigInteger.valueOf(book.currentPrice)
                 : BigInteger.valueOf(lowest.price)
@@ -133,7 +123,7 @@ public record ReferenceAuction(Rule rule, Long price, BigInteger volume, BigInte
 
     private static TreeSet<Long> candidates(
             ReferenceMarket market, ReferenceInstrument book, List<ReferenceOrder> buys, List<ReferenceOrder> sells) {
-        TreeSet<Long> prices = pricesIn(book, buys, sells);
+        TreeSet<Long> prices = pricesIn(market, book, buys, sells);
         for (List<ReferenceOrder> side : List.of(buys, sells)) {
             those(side, order -> market.isVersion7() && order.price != null).forEach(order -> prices.add(order.price));
         }
@@ -141,7 +131,7 @@ public record ReferenceAuction(Rule rule, Long price, BigInteger volume, BigInte
     }
 
     private static TreeSet<Long> pricesIn(
-            ReferenceInstrument book, List<ReferenceOrder> buys, List<ReferenceOrder> sells) {
+            ReferenceMarket market, ReferenceInstrument book, List<ReferenceOrder> buys, List<ReferenceOrder> sells) {
         TreeSet<Long> prices = new TreeSet<>();
         boolean bothHaveMarketOrders = true;
         for (List<ReferenceOrder> side : List.of(buys, sells)) {
@@ -149,7 +139,7 @@ public record ReferenceAuction(Rule rule, Long price, BigInteger volume, BigInte
             limits.forEach(order -> prices.add(order.price));
             bothHaveMarketOrders &= limits.size() < side.size();
         }
-        if (book.currentPrice != null && bothHaveMarketOrders) {
+        if (book.currentPrice != null && (bothHaveMarketOrders || market.isVersion7())) {
             prices.add(book.lastPriceOnTick());
         }
         return prices;
