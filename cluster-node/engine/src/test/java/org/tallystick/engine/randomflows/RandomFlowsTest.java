@@ -52,8 +52,9 @@ class RandomFlowsTest {
 
     /** They reach the outcomes that the default flows miss. A run of {@link #ENOUGH_FLOWS} prints them. */
     private static final long[] RARE_SEEDS = {
-        123, 148, 157, 171, 176, 180, 184, 188, 191, 212, 225, 229, 234, 239, 271, 274, 303, 309, 310, 315, 328, 362,
-        412, 420, 443, 461, 506, 548, 550, 637, 668, 688, 746, 799
+        123, 125, 126, 132, 134, 135, 139, 141, 142, 144, 148, 151, 152, 156, 157, 161, 162, 164, 176, 177, 180, 183,
+        184, 188, 189, 197, 200, 202, 204, 206, 207, 212, 213, 216, 217, 218, 219, 220, 225, 226, 243, 245, 254, 258,
+        262, 271, 274, 289, 303, 304, 309, 310, 315, 337, 378, 466, 527, 541, 548, 688
     };
 
     private static final boolean IS_DEFAULT_MIX = FIRST_SEED == 1 && !ALL_WITH_MONEY && !ALL_FOR_MAKERS;
