@@ -106,7 +106,6 @@ tests:
       - {series: 'tallystick_prices_held{shard="0",member="0"}', values: 1x40}
       - {series: 'tallystick_derivatives_stale{shard="1",member="0"}', values: 1x40}
       - {series: 'tallystick_prices_held{shard="1",member="0"}', values: 0x40}
-      - {series: 'tallystick_derivatives_unprotected{shard="0",member="0"}', values: 1x40}
       - {series: 'tallystick_deleveragings_total{shard="0",member="0"}', values: 0x25 3x15}
       - {series: 'tallystick_deleveragings_total{shard="1",member="0"}', values: 3x20 0x5 3x15}
       - {series: 'tallystick_deleveragings_total{shard="1",member="1"}', values: 3x40}
@@ -123,7 +122,6 @@ tests:
         exp_samples:
           - {labels: '{alertname="TallystickPriceHeld",shard="0"}', value: 1}
           - {labels: '{alertname="TallystickPriceStale",shard="1"}', value: 1}
-          - {labels: '{alertname="TallystickDerivativeUnprotected",shard="0"}', value: 1}
           - {labels: '{alertname="TallystickDeleveraging",shard="0"}', value: 1}
           - {labels: '{alertname="TallystickReferencesNearCapacity",shard="0"}', value: 1}
           - {labels: '{alertname="TallystickReferencesForgotten",shard="0"}', value: 1}

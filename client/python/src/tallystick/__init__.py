@@ -45,8 +45,10 @@ from .sharpe import Sharpe
 from .steps import Step
 from .streams import Stream
 from .subscription import Subscription
+from .values import NULL
 
 __all__ = [
+    "NULL",
     "Asset",
     "Backtest",
     "BacktestFailed",

@@ -13,7 +13,7 @@ from .models import Asset, Order, Tier, field_types
 from .orders import Quote, Side, Terms, order_fields, quote_entries
 from .reader import Reader, order_name, segment
 from .takeovers import Takeovers
-from .values import Number, to_decimal, to_json
+from .values import Number, or_null, to_decimal, to_json
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -230,7 +230,7 @@ class Client(Reader):
 
     def set_price_guard(self, ticker: str, max_jump: Number | None, *, request_id: str | None = None) -> None:
         """Holds an external price that jumps by more than this percent; role market or money. None removes it."""
-        self._operate(ticker, "priceGuard", request_id, max_jump=max_jump)
+        self._operate(ticker, "priceGuard", request_id, max_jump=or_null(max_jump))
 
     def confirm_price(self, ticker: str, price: Number, *, request_id: str | None = None) -> None:
         """Applies the price that the guard holds, or one near it; role money."""
@@ -242,7 +242,7 @@ class Client(Reader):
 
     def set_liquidation_fee(self, ticker: str, ppm: int | None, *, request_id: str | None = None) -> None:
         """Sets the fee on the liquidated value; role money. None is the default of 5,000."""
-        self._operate(ticker, "liquidationFee", request_id, liquidation_fee_ppm=ppm)
+        self._operate(ticker, "liquidationFee", request_id, liquidation_fee_ppm=or_null(ppm))
 
     def set_funding_terms(
         self,
@@ -270,8 +270,8 @@ class Client(Reader):
     ) -> Asset:
         """Replaces all three parameters, and None removes one; role money. Higher margins can liquidate immediately."""
         listed = [{name: getattr(tier, name) for name in field_types(Tier)} for tier in tiers]
-        fields = {"tiers": listed, "house_range_ppm": house_range_ppm, "max_price_age_ms": max_price_age_ms}
-        return Asset.from_json(self._operate(ticker, "terms", request_id, **fields))
+        fields = {"house_range_ppm": or_null(house_range_ppm), "max_price_age_ms": or_null(max_price_age_ms)}
+        return Asset.from_json(self._operate(ticker, "terms", request_id, tiers=listed, **fields))
 
     def set_position_limit(
         self,
@@ -283,7 +283,7 @@ class Client(Reader):
         request_id: str | None = None,
     ) -> None:
         """Limits the position of a participant or one account, with its orders; role risk. None removes the limit."""
-        fields = {"asset_id": ticker, "participant": participant, "account": account, "value": qty}
+        fields = {"asset_id": ticker, "participant": participant, "account": account, "value": or_null(qty)}
         self.post("/admin/limit", request_id=request_id, limit="position", **fields)
 
     def _operate(self, ticker: str, command: str, request_id: str | None, **fields: Any) -> Any:

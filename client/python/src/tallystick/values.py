@@ -6,6 +6,7 @@ import re
 from collections.abc import Mapping
 from datetime import date, datetime, timezone
 from decimal import Decimal, InvalidOperation
+from enum import Enum
 from functools import cache
 from typing import Any
 
@@ -58,6 +59,20 @@ def time_ns(value: Time) -> int:
     return round(to_time(seconds).timestamp()) * 10**9 + int(fraction[:9].ljust(9, "0"))
 
 
+class Null(Enum):
+    """JSON's null, which removes an operator's setting. A field that is None is left out."""
+
+    NULL = None
+
+
+NULL = Null.NULL
+
+
+def or_null(value: Any) -> Any:
+    """Turns None into NULL, for a setting that None removes."""
+    return NULL if value is None else value
+
+
 @cache
 def api_name(name: str) -> str:
     """Turns client_order_id into clientOrderID."""
@@ -71,6 +86,8 @@ def to_json(fields: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _json_value(value: Any) -> Any:
+    if value is NULL:
+        return None
     if isinstance(value, (str, bool, int)):
         return value
     if isinstance(value, Mapping):

@@ -340,11 +340,6 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations: {summary: "Traders were deleveraged. Check the depth of the book and the liquidation budget."}
-      - alert: TallystickDerivativeUnprotected
-        expr: min by (namespace, exchange, shard) (tallystick_derivatives_unprotected) > 0
-        for: 15m
-        labels: {severity: warning}
-        annotations: {summary: "Traders can move a derivative's computed mark freely. It needs an index, and version 4 of the rules."}
       - alert: TallystickPriceStale
         expr: min by (namespace, exchange, shard) (tallystick_derivatives_stale - tallystick_prices_held) > 0
         for: 1m

@@ -122,6 +122,8 @@ function createField(name, parameter, assetOf) {
     input.control.placeholder = "OWNER/name";
   } else if (parameter.kind === "SET") {
     input.control.placeholder = parameter.words.join(",").toLowerCase();
+  } else if (parameter.removable) {
+    input.control.placeholder = "a value, or off";
   } else if (kind === "rate") {
     input.control.placeholder = "computed, or like 0.0001";
   } else if (parameter.name === "tradeID") {
@@ -172,7 +174,7 @@ export async function showToken({ participant, tokenID, token }) {
   copy.remove();
 }
 /**
- * Sends a command, after a second question if it is drastic. The values are texts, by the names of the parameters.
+ * Sends a command, after a second question if it is drastic. The values are texts or null, by parameter name.
  * Resolves with the text of a rejection.
  */
 export async function confirmAndSend({ name, path }, values) {
@@ -184,7 +186,7 @@ export async function confirmAndSend({ name, path }, values) {
   const isInPath = path.startsWith(ASSET_PATH);
   if (isInPath && !asset) return problem(`Not sent: ${assetID} was renamed or delisted`, words(name));
   const route = isInPath ? assetPath(asset) + path.slice(ASSET_PATH.length) : path;
-  const subject = [words(name), ...Object.values(values)].join(" ");
+  const subject = [words(name), ...Object.values(values).map((value) => value ?? "off")].join(" ");
   let refusal;
   const onRefused = (text) => {
     refusal = text;
@@ -220,6 +222,13 @@ export async function askCommand(definition, presets = {}) {
     return assetNamed(symbol?.control.value);
   }
   const sent = (input) => (input.kind === "time" ? readTime(textOf(input)) : textOf(input));
+  // The gateway keeps a setting that is left out, so one that the user has emptied or switched off is sent as null.
+  const isRemoved = (input, index) =>
+    parameters[index].removable && (textOf(input) ? textOf(input) === "off" : Boolean(presets[input.name]));
+  const entryOf = (input, index) => {
+    if (isRemoved(input, index)) return [[input.name, null]];
+    return textOf(input) ? [[input.name, sent(input)]] : [];
+  };
   const owner = presentOwner();
   const form = {
     title: words(name),
@@ -227,8 +236,7 @@ export async function askCommand(definition, presets = {}) {
     yes: "Send",
     faultOf: () => inputs.map((input) => faultOfField(name, input, symbol?.control.value)).find(Boolean),
   };
-  const send = () =>
-    confirmAndSend(definition, Object.fromEntries(inputs.filter(textOf).map((input) => [input.name, sent(input)])));
+  const send = () => confirmAndSend(definition, Object.fromEntries(inputs.flatMap(entryOf)));
   if (!DRASTIC[name]) return ask({ ...form, send });
   // The second question takes the form's place, so a rejection brings the form back.
   while (await ask(form)) {

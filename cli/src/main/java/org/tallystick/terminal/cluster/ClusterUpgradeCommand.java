@@ -46,7 +46,7 @@ final class ClusterUpgradeCommand extends OperatorCall {
     private static final String OPEN_POSITIONS = """
             Open positions in derivatives were settled at their marks. Accounts without
             cover lost orders or were liquidated, and any position of the liquidation account was traded
-            or deleveraged. A derivative stays unprotected until it has an index. See:
+            or deleveraged. See:
               tally watch --topic money --once%s
               tally instrument list""";
     private static final String OLD_TERMS = """
@@ -107,6 +107,11 @@ final class ClusterUpgradeCommand extends OperatorCall {
         if (answer == RejectReason.NONE
                 && (before == null || hasOldTerms((int) before.market().rulesVersion()))) {
             say(OLD_TERMS);
+        }
+        if (answer == RejectReason.NONE) {
+            say(
+                    "Existing instruments keep their protection. This lists what they lack:%n  tally %s",
+                    ProtectionStatus.COMMAND);
         }
         return ExitCodes.DONE;
     }

@@ -54,7 +54,9 @@ final class ClusterViewCommands {
                 "Reads the nodes' shared memory and changes nothing there. Positions are bytes of the log and of the",
                 "event stream; lag is how far the commit position of a node is behind that of the leader. A last line",
                 "shows the feed process, which does not change the exit code. With --members it asks each node by",
-                "TCP at its first port, with a key of the role view or an operator's with admin. It needs no leader."
+                "TCP at its first port, with a key of the role view or an operator's with admin. It needs no leader.",
+                "If every node takes part, it also asks the leader which instruments lack a protection, except with",
+                "--json or --watch."
             },
             exitCodeList = {"0:every node takes part", "1:a node does not, or the key was rejected"},
             footer = {
@@ -115,6 +117,12 @@ final class ClusterViewCommands {
         int run() {
             ClusterStatus status = statusOf(cluster());
             show(status, feedOf(cluster()));
+            if (!isJson
+                    && watch == null
+                    && exitCode(status) == ExitCodes.DONE
+                    && status.leader().filter(node -> node.market().books() > 0).isPresent()) {
+                sayAll(ProtectionStatus.lines(commands(), members.words(cluster()), this::warn));
+            }
             if (dir() != null) {
                 ClusterResize.unfinished(dir()).ifPresent(this::warn);
             }

@@ -1,6 +1,7 @@
 package org.tallystick.terminal.cluster;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
@@ -55,6 +56,25 @@ final class MembersOptions extends SharedOptions {
             return shard.clusters(folder);
         }
         return number == null ? file.entries() : List.of(checked("--shard: ", () -> file.entry(number)));
+    }
+
+    /** The options with which a terminal command reaches one of the {@link #clusters}, with the same key. */
+    List<String> words(ShardFile.Entry cluster) {
+        List<String> words = new ArrayList<>();
+        if (members != null) {
+            words.add("--members=" + members);
+        } else if (cluster.cluster() != null) {
+            words.add("--cluster=" + cluster.cluster());
+        } else {
+            words.add("--shard-file=" + ConnectionOptions.shardFileOf(shardFile));
+        }
+        if (cluster.cluster() == null && cluster.number() != ExchangeEndpoint.ANY_SHARD) {
+            words.add("--shard=" + cluster.number());
+        }
+        if (keyFile != null) {
+            words.add("--key=" + keyFile);
+        }
+        return words;
     }
 
     /** Null for none. */

@@ -248,6 +248,12 @@ public final class DeskDirectory {
                 id -> desk.session().defineAccount(id, owner.id(), name));
     }
 
+    /** Whether this cluster has a definition's name. */
+    public boolean has(Definition wanted) {
+        return new ShardRules(Map.of(desk.shard(), read(wanted.kind().lists())), Set.of(), null)
+                .has(desk.shard(), wanted);
+    }
+
     /** Defines something unless this cluster has its name. With null for the rules, no other shard is considered. */
     public ShardRules.Defined add(ShardRules rules, Definition wanted, IntToLongFunction define) {
         Supplier<NameDirectory> lists = () -> read(wanted.kind().lists());

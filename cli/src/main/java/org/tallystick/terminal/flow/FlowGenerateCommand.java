@@ -76,7 +76,7 @@ public final class FlowGenerateCommand extends TallyCommand {
 
     @Option(
             names = "--protect",
-            description = "Profile ordinary-fall: set the collar and price bands of 'instrument add --protect'.")
+            description = "Profile ordinary-fall: set the collar and price bands of 'instrument add'.")
     private boolean isProtected;
 
     @Mixin

@@ -3,11 +3,14 @@ package org.tallystick.terminal.money;
 import java.util.List;
 import org.tallystick.admin.Definition;
 import org.tallystick.admin.ShardRules;
+import org.tallystick.admin.internal.ListingChoice;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.CommandGroup;
+import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
@@ -145,7 +148,7 @@ public final class MoneyCommand extends CommandGroup {
                 index = "1",
                 arity = "0..1",
                 paramLabel = "PRICE",
-                description = "Default: the median of best bid, best ask and last trade price.")
+                description = "Default: the median of best bid, best ask and last trade price, which needs an index.")
         private String price;
 
         @Option(names = "--price", paramLabel = "PRICE", description = "The same as an option.")
@@ -162,9 +165,15 @@ public final class MoneyCommand extends CommandGroup {
             OperatorRequest request = new OperatorRequest("MarkRequest")
                     .set("instrumentId", symbol)
                     .set("price", price == null ? priceOption : price);
-            request.send(desk(), "The mark of " + symbol + " is unchanged.");
-            ClearedInstrument now =
-                    directory().cleared().get(directory().instrument(symbol).id());
+            String lead = "The mark of " + symbol + " is unchanged.";
+            if (price == null && priceOption == null && lacksIndex(cleared())) {
+                throw new CommandFailure(
+                        RejectReason.NO_REFERENCE_PRICE,
+                        lead + " " + ListingChoice.INDEX.cause()
+                                + " Give the mark price, or first an index price with 'tally money index'.");
+            }
+            request.send(desk(), lead);
+            ClearedInstrument now = cleared();
             return isJson()
                     ? print(new JsonFields()
                             .put("symbol", symbol)
@@ -172,6 +181,15 @@ public final class MoneyCommand extends CommandGroup {
                             .put("pool", now.pool()))
                     : print(symbol + ": mark " + now.mark().toPlainString() + ", insurance fund "
                             + now.quote().text(now.pool()));
+        }
+
+        /** Null if the instrument is not cleared. */
+        private ClearedInstrument cleared() {
+            return directory().cleared().get(directory().instrument(symbol).id());
+        }
+
+        private static boolean lacksIndex(ClearedInstrument instrument) {
+            return instrument != null && instrument.isUnprotected();
         }
     }
 }

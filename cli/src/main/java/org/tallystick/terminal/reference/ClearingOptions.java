@@ -8,7 +8,10 @@ import static org.tallystick.terminal.reference.MarginOptions.require;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.admin.internal.ListingChoice;
+import org.tallystick.admin.internal.ProtectionCommands;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.DecimalText;
@@ -33,6 +36,11 @@ final class ClearingOptions {
             paramLabel = "ASSET",
             description = "Clear its trades: values, fees and margin are in this asset.")
     private String quoteSymbol;
+
+    @Option(
+            names = "--uncleared",
+            description = "Its trades move no money. Once the exchange has an asset, give this or --quote.")
+    private boolean isUncleared;
 
     @Option(names = "--base", paramLabel = "ASSET", description = "Spot: the asset that a trade delivers.")
     private String baseSymbol;
@@ -75,13 +83,6 @@ final class ClearingOptions {
     private String index;
 
     @Option(
-            names = "--price-guard",
-            paramLabel = "PERCENT",
-            description = SafeguardRequests.GUARD_HELP + " Default: " + SafeguardRequests.DEFAULT_GUARD
-                    + " with --protect, else off.")
-    private String priceGuard;
-
-    @Option(
             names = "--budget",
             paramLabel = "AMOUNT",
             description = "What the insurance fund may spend on liquidation orders each day; default: 0.")
@@ -90,7 +91,8 @@ final class ClearingOptions {
     @Option(
             names = "--mark-interval",
             paramLabel = "INTERVAL",
-            description = "Compute a mark price this long after each settlement cycle, like 5s; default: never.")
+            description =
+                    "Compute a mark price this long after each settlement cycle, like 5s. It needs --index. Default: never.")
     private Duration markInterval;
 
     @Option(names = "--max-positions", paramLabel = "N", description = "Most accounts in it; default: 131072.")
@@ -117,59 +119,93 @@ final class ClearingOptions {
         return mark == null ? index : mark;
     }
 
-    /** The price guard as it was typed, or null. */
-    String priceGuard() {
-        return priceGuard;
-    }
-
     /** The version of the rules that these options need. */
     int rules() {
-        boolean isNewer = priceGuard != null && SafeguardRequests.maxJump(priceGuard) != null
-                || budget != null
-                || margins.maxPriceAgeMs() != ClearingTerms.ABSENT
-                || isFuture && index != null;
+        boolean isNewer =
+                budget != null || margins.maxPriceAgeMs() != ClearingTerms.ABSENT || isFuture && index != null;
         if (settlement.isGiven()) {
             return TerminalSession.FAIR_CLEARING_RULES;
         }
         return isNewer ? TerminalSession.SOLVENCY_RULES : TerminalSession.CLEARING_RULES;
     }
 
-    /** Sends what a definition cannot carry. The prices come last, because orders wait for a mark. */
-    void complete(TerminalSession desk, Tradable added) {
-        String lead = added.symbol() + " was added, but ";
+    /** Sends what a definition cannot carry. A rejection ends the command, with {@code lead} before its reason. */
+    void complete(TerminalSession desk, Tradable added, String lead) {
         SafeguardRequests requests = new SafeguardRequests(desk, added);
         if (margins.maxPriceAgeMs() != ClearingTerms.ABSENT) {
-            requests.terms(margins, lead + "without price age, budget and prices. See 'tally money --help'.");
+            requests.terms(margins, lead + "its maximum price age.");
         }
         if (budget != null) {
-            requests.budget(budget, lead + "without budget and prices. See 'tally money --help'.");
+            requests.budget(budget, lead + "its budget.");
         }
         if (settlement.isGiven()) {
             settlement
                     .requests(added, contract.rangePpm())
-                    .forEach(each -> each.send(
-                            desk, lead + "without its settlement terms and prices. See 'tally money --help'."));
+                    .forEach(each -> each.send(desk, lead + "its settlement terms."));
         }
         if (mark() != null) {
             new OperatorRequest("MarkRequest", added)
                     .set("price", mark == null ? firstAnchor(added) : mark)
-                    .send(desk, lead + "takes no orders until 'tally money mark' gives it a mark.");
+                    .send(desk, lead + "its mark price.");
         }
         if (index != null) {
-            new OperatorRequest("IndexRequest", added).set("price", index).send(desk, lead + "has no index.");
+            new OperatorRequest("IndexRequest", added).set("price", index).send(desk, lead + "its index price.");
         }
     }
 
     private String firstAnchor(Tradable added) {
-        long ticks = Amounts.price(added, index) / added.tickSize();
-        return added.priceText(contract.anchor(ticks, settlement.basisPpm()) * added.tickSize());
+        return added.priceText(anchorTicks(added) * added.tickSize());
+    }
+
+    private long anchorTicks(Tradable added) {
+        return contract.anchor(Amounts.price(added, index) / added.tickSize(), settlement.basisPpm());
+    }
+
+    /** Refuses a first mark and a first index of which one is probably mistyped. The guard is null if it is off. */
+    void checkPrices(Tradable planned, String guard) {
+        if (guard != null && mark != null && index != null) {
+            long ticks = Amounts.price(planned, mark) / planned.tickSize();
+            require(
+                    Math.abs(anchorTicks(planned) - ticks)
+                            <= ProtectionCommands.guardTicks(ticks, ppm("The price guard", guard, 1, Contract.MILLION)),
+                    "--mark " + mark + " and --index " + index + " differ by more than the price guard of " + guard
+                            + "%. Correct one of them, or give a wider --price-guard");
+        }
+    }
+
+    /** Refuses an instrument for which the options leave a choice open. The terms are null if it is not cleared. */
+    void checkChoices(ClearingTerms terms, boolean hasAssets) {
+        String open = ListingChoice.neededFor(terms, hasAssets).stream()
+                .filter(choice -> !states(choice))
+                .map(choice -> choice.cause() + " " + remedy(choice))
+                .collect(Collectors.joining("\n"));
+        require(open.isEmpty(), "Nothing was added. " + open);
+    }
+
+    private boolean states(ListingChoice choice) {
+        return switch (choice) {
+            case CLEARING -> isUncleared;
+            case PRICE_AGE -> margins.statesPriceAge();
+            case FUNDING_INTERVAL -> settlement.statesInterval();
+            case INDEX -> index != null;
+        };
+    }
+
+    private static String remedy(ListingChoice choice) {
+        return switch (choice) {
+            case CLEARING -> "Give --quote with --base, --future or --perpetual, or give --uncleared.";
+            case PRICE_AGE -> "Give --max-price-age, like 30s, or --max-price-age off.";
+            case FUNDING_INTERVAL -> "Give --funding-every, like 1h, or --funding-every off.";
+            case INDEX -> "Give --index, or leave out --mark-interval and give every mark price.";
+        };
     }
 
     /** Checks which options go together, which needs no exchange. */
-    void check(boolean isSpread) {
+    void check(boolean isSpread, boolean hasGuard) {
         settlement.check(isFuture, isPerpetual);
         boolean hasDerivativeTerms = margins.isGiven()
-                || Stream.of(multiplier, mark, index, priceGuard, budget, markInterval, maxPositions)
+                || hasGuard
+                || Stream.of(multiplier, mark, index, budget, markInterval, maxPositions)
                         .anyMatch(Objects::nonNull);
         require(
                 isDerivative() || !hasDerivativeTerms,
@@ -184,6 +220,7 @@ final class ClearingOptions {
                                     .count()
                             == 1,
                     "--quote needs exactly one of --base, --future and --perpetual");
+            require(!isUncleared, "--quote and --uncleared are mutually exclusive");
             require(!isSpread, "A spread cannot be cleared: --spread and --quote are mutually exclusive");
             require(!quoteSymbol.equals(baseSymbol), "--base and --quote: expected two assets");
             require(

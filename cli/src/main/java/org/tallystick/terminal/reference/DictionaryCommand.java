@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.tallystick.admin.internal.ProtectionCommands;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.CommandParameter;
@@ -81,7 +82,11 @@ public final class DictionaryCommand extends DeskCommand {
         for (CommandParameter parameter : definition.parameters()) {
             String label = label(parameter);
             List<String> words = Wording.words(parameter);
-            String help = parameter.description().replace("%", "%%")
+            boolean isSetting = ProtectionCommands.settingsOf(definition).contains(parameter);
+            String help = parameter
+                            .description()
+                            .replace("%", "%%")
+                            .replace("; default:", isSetting ? ". Required; 'off' means" : "; default:")
                     + (words.isEmpty() ? "" : ": " + String.join(", ", words)) + ".";
             ArgSpec argument = parameter.isOptional()
                     ? OptionSpec.builder("--" + parameter.terminal())
@@ -173,7 +178,7 @@ public final class DictionaryCommand extends DeskCommand {
     @Override
     protected int run() {
         OperatorRequest request = new OperatorRequest(definition);
-        arguments.forEach((parameter, argument) -> request.set(parameter, argument.getValue()));
+        arguments.keySet().forEach(parameter -> request.set(parameter, typed(parameter)));
         if (repetition != null && repetition.<Boolean>getValue()) {
             request.repeatLost();
         }
@@ -201,6 +206,18 @@ public final class DictionaryCommand extends DeskCommand {
         }
         String result = request.isRepeated() ? "already booked" : "done";
         return print(parts.isEmpty() ? result : result + ": " + String.join(", ", parts));
+    }
+
+    /** A parameter's text, or null. No list has the present value of a setting, so each setting must be stated. */
+    private String typed(CommandParameter parameter) {
+        String typed = arguments.get(parameter).getValue();
+        if (!ProtectionCommands.settingsOf(definition).contains(parameter)) {
+            return typed;
+        }
+        check(
+                typed != null,
+                "This command replaces --" + parameter.terminal() + " too. Give its value, or 'off' to remove it");
+        return MarginOptions.OFF.equalsIgnoreCase(typed) ? null : typed;
     }
 
     /** A group that only the dictionary names. */

@@ -7,14 +7,17 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.tallystick.admin.Definition;
 import org.tallystick.admin.ShardRules;
+import org.tallystick.admin.internal.ProtectionCommands;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.entry.AuctionIndicativeDecoder;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
@@ -27,6 +30,7 @@ import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.Inbox;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
+import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,16 +77,18 @@ public final class InstrumentCommand extends CommandGroup {
     @Command(
             name = "add",
             description = {
-                "Adds an instrument, and opens it for trading.",
+                "Adds an instrument, protects it, and opens it for trading.",
+                "The default protection is " + ProtectionOptions.DEFAULTS
+                        + ". The value 'off' switches one setting off.",
                 "Prices have the decimals of the tick, and quantities those of the lot. With --quote, its trades move money. Decimals and assets cannot be amended: --tick 0.0100 leaves room for a finer tick."
             },
             footer = {
                 "  tally instrument add ABC",
                 "  tally instrument add XYZ --shard 1",
-                "  tally instrument add ABC --protect --reference 10.00 --calendar equities",
-                "  tally instrument add BTC-USD --tick 0.50 --lot 0.0001 --phase pre-open",
+                "  tally instrument add ABC --reference 10.00 --calendar equities",
+                "  tally instrument add OIL --uncleared --tick 0.50 --lot 0.0001 --phase pre-open",
                 "  tally instrument add ETH-USD --base ETH --quote USD --taker-fee 0.25",
-                "  tally instrument add GOLD --future --quote USD --margin 10/5 --index 2400"
+                "  tally instrument add GOLD --future --quote USD --margin 10/5 --index 2400 --max-price-age 30s"
             })
     static final class Add extends DeskCommand {
         private static final long MOST_UNITS = 1_000_000_000;
@@ -111,17 +117,13 @@ public final class InstrumentCommand extends CommandGroup {
         @Option(names = "--phase", paramLabel = "PHASE", description = "Its first phase; default: continuous.")
         private String phaseText;
 
-        @Option(
-                names = "--protect",
-                description =
-                        "Set a collar, price bands, a volatility auction and a derivative's price guard, as 'instrument protect --defaults' does.")
-        private boolean protects;
+        @Option(names = "--protect", hidden = true, description = "The default.")
+        private boolean asksForProtection;
 
         @Option(
-                names = "--reference",
-                paramLabel = "PRICE",
-                description = "With --protect: their reference price until the first trade.")
-        private String reference;
+                names = "--no-protect",
+                description = "Switch off the collar, the bands and the price guard, except those given.")
+        private boolean isBare;
 
         @Option(
                 names = "--calendar",
@@ -131,6 +133,9 @@ public final class InstrumentCommand extends CommandGroup {
 
         @Mixin
         private ClearingOptions clearing;
+
+        @Mixin
+        private ProtectionOptions protection;
 
         private ShardRules.Placement place;
 
@@ -152,7 +157,8 @@ public final class InstrumentCommand extends CommandGroup {
         protected int run() {
             checkName("symbol", symbol);
             checkText("--description", description, MessageLimits.MAX_DESCRIPTION_LENGTH);
-            clearing.check(isSpread);
+            clearing.check(isSpread, protection.hasGuard());
+            check(!(asksForProtection && isBare), "--protect and --no-protect are mutually exclusive");
             TradingPhase phase = firstPhase();
             int priceDecimals = decimals(tickText);
             int qtyDecimals = decimals(lotText);
@@ -181,8 +187,7 @@ public final class InstrumentCommand extends CommandGroup {
                     max,
                     phase,
                     ExchangeCommands.ABSENT);
-            checkControls(planned.apply(0));
-            ClearingTerms terms = clearing.isCleared() ? clearing.terms(directory(), planned.apply(1)) : null;
+            ClearingTerms terms = checkedTerms(planned.apply(1));
             Definition wanted = Definition.instrument(symbol, shards() == null ? 0 : place.id());
             ShardRules.Defined added = directory()
                     .add(
@@ -201,7 +206,6 @@ public final class InstrumentCommand extends CommandGroup {
         }
 
         private TradingPhase firstPhase() {
-            check(reference == null || protects, "--reference needs --protect");
             if (calendar == null) {
                 return phaseText == null ? TradingPhase.CONTINUOUS : PhaseCommand.phase(phaseText);
             }
@@ -210,27 +214,46 @@ public final class InstrumentCommand extends CommandGroup {
             return TradingPhase.CLOSED;
         }
 
-        /** What could fail after the definition is checked first. */
-        private void checkControls(Tradable planned) {
-            if (reference != null) {
-                check(
-                        Amounts.price(planned, reference) > 0 || isSpread,
-                        "--reference " + reference + ": expected a price above 0");
-            }
-            if (protects || calendar != null || clearing.isCleared()) {
-                desk().requireRules(OperatorRequest.CONTROL_RULES);
-                desk().requireRules(clearing.rules());
-            }
+        private OperatorCommand collarAndBands() {
+            return protection.appliedTo(isBare ? PriceProtection.Settings.NONE : PriceProtection.Settings.DEFAULTS);
         }
 
-        /** The protection comes before the first phase, so that no order is without it. */
+        /** The price guard in percent; null for none. */
+        private String guard() {
+            return protection.guardOr(
+                    isBare || !clearing.isDerivative() ? MarginOptions.OFF : ProtectionCommands.DEFAULT_GUARD);
+        }
+
+        /** Checks what could fail after the definition. Returns the clearing parameters, or null if it is not cleared. */
+        private ClearingTerms checkedTerms(Tradable planned) {
+            protection.checkReference(planned);
+            boolean isProtected = protection.setsAny(collarAndBands());
+            if (guard() != null) {
+                desk().requireRules(TerminalSession.SOLVENCY_RULES);
+            }
+            if (isProtected || calendar != null || clearing.isCleared()) {
+                desk().requireRules(clearing.rules());
+            }
+            ClearingTerms terms = clearing.isCleared() ? clearing.terms(directory(), planned) : null;
+            clearing.checkPrices(planned, guard());
+            // A symbol that exists gets the answer DUPLICATE_ID, on which a repeated script or venue file relies.
+            if (!directory().has(Definition.instrument(symbol, 0))) {
+                clearing.checkChoices(terms, !directory().assets().isEmpty());
+            }
+            return terms;
+        }
+
+        /** The first phase comes last, so that no order meets an instrument without its protection. */
         private int open(Tradable added) {
-            if (protects) {
-                ProtectCommand.protect(desk(), added, reference);
+            String lead = symbol + " was added, but stays closed without ";
+            OperatorCommand collarAndBands = collarAndBands();
+            if (protection.setsAny(collarAndBands)) {
+                protection.send(desk(), added, collarAndBands, lead + "its collar and bands.");
             }
-            if (clearing.isDerivative() && (protects || clearing.priceGuard() != null)) {
-                new SafeguardRequests(desk(), added).guardIfPossible(clearing.priceGuard(), this::warn);
+            if (guard() != null) {
+                new SafeguardRequests(desk(), added).guard(guard(), lead + "its price guard.");
             }
+            clearing.complete(desk(), added, lead);
             if (calendar != null) {
                 OverrideCommands.Schedule.follow(
                         desk(),
@@ -240,7 +263,6 @@ public final class InstrumentCommand extends CommandGroup {
             } else if (added.phase() != TradingPhase.CLOSED) {
                 PhaseCommand.set(desk(), added, added.phase());
             }
-            clearing.complete(desk(), added);
             return tell(added);
         }
 
@@ -268,13 +290,6 @@ public final class InstrumentCommand extends CommandGroup {
             view.addTo(terms).lines("").stream().skip(1).forEach(line -> say("  %s", line));
             if (clearing.isDerivative() && clearing.mark() == null) {
                 warn(symbol + " takes no orders until it has a mark: tally money mark " + symbol + " PRICE");
-            }
-            if (cleared != null && cleared.isUnprotected()) {
-                warn("the mark of " + symbol + " is unprotected. It needs " + new SafeguardsView(cleared).lack());
-            }
-            if (!protects) {
-                warn(symbol + (clearing.isDerivative() ? " has" : " is unprotected:")
-                        + " no collar, no price bands. See 'tally instrument protect --help'.");
             }
             return ExitCodes.DONE;
         }

@@ -48,7 +48,7 @@ final class MarginOptions {
             names = "--max-price-age",
             paramLabel = "INTERVAL",
             description =
-                    "While the latest index or given mark is older than this, like 30s, orders must reduce a position.")
+                    "While the latest index or given mark is older than this, like 30s, orders must reduce a position. A new derivative needs it, or 'off'.")
     private String maxPriceAge;
 
     boolean isGiven() {
@@ -57,6 +57,11 @@ final class MarginOptions {
 
     boolean hasMargin() {
         return margin != null;
+    }
+
+    /** Whether a maximum price age or 'off' is given. */
+    boolean statesPriceAge() {
+        return maxPriceAge != null;
     }
 
     /** The margin parameters of a new derivative. */

@@ -62,7 +62,12 @@ public final class OperatorRequest {
 
     /** A request about an instrument that was already looked up. */
     public OperatorRequest(String message, Tradable instrument) {
-        this(message);
+        this(OperatorCommand.of(message), instrument);
+    }
+
+    /** The same for a command whose other parameters are set. */
+    OperatorRequest(OperatorCommand command, Tradable instrument) {
+        this.command = command;
         this.instrument = instrument;
         command.set("instrumentId", instrument.id());
     }

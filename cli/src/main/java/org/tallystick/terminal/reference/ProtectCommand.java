@@ -2,23 +2,22 @@ package org.tallystick.terminal.reference;
 
 import static org.tallystick.codecs.PriceProtection.Settings.DEFAULTS;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.admin.internal.ProtectionCommands;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.client.clearing.ClearedInstrument;
-import org.tallystick.client.protection.Limit;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.PriceProtection;
-import org.tallystick.codecs.schema.DataDictionary;
-import org.tallystick.terminal.desk.Amounts;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
-import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -35,111 +34,17 @@ import picocli.CommandLine.Parameters;
             "  tally instrument protect ABC --collar off"
         })
 final class ProtectCommand extends DeskCommand {
-    private static final String REQUEST = "ProtectionRequest";
-
     @Parameters(paramLabel = "SYMBOL", description = "The instrument.")
     private String symbol;
 
-    @Option(
-            names = "--collar",
-            paramLabel = "PERCENT",
-            description = "Reject a buy this far above the reference price, or a sell this far below.")
-    private String collar;
+    @Mixin
+    private ProtectionOptions options;
 
-    @Option(names = "--dynamic-band", paramLabel = "PERCENT", description = "No trade further from the last trade.")
-    private String dynamicBand;
-
-    @Option(names = "--static-band", paramLabel = "PERCENT", description = "No trade further from the last auction.")
-    private String staticBand;
-
-    @Option(names = "--min-ticks", paramLabel = "N", description = "The minimum width of these three.")
-    private String minTicks;
-
-    @Option(
-            names = "--auction-seconds",
-            paramLabel = "N",
-            description =
-                    "The length of the auction that a band starts. With 'off', the rest of the order is cancelled instead.")
-    private String auctionSeconds;
-
-    @Option(
-            names = "--random-end-seconds",
-            paramLabel = "N",
-            description = "The maximum random delay of that auction's end.")
-    private String randomEndSeconds;
-
-    @Option(
-            names = "--price-guard",
-            paramLabel = "PERCENT",
-            description = SafeguardRequests.GUARD_HELP + " Only for a derivative.")
-    private String priceGuard;
-
-    @Option(
-            names = "--reference",
-            paramLabel = "PRICE",
-            description = "Also set the reference price of the collar and bands.")
-    private String reference;
-
-    @Option(
-            names = "--defaults",
-            description = "For settings not given: collar 20%%, dynamic band 5%%, static band 10%%, 10 ticks,"
-                    + " 120 and 30 seconds, price guard "
-                    + SafeguardRequests.DEFAULT_GUARD + "%%.")
+    @Option(names = "--defaults", description = "For settings not given: " + ProtectionOptions.DEFAULTS + ".")
     private boolean takesDefaults;
 
     @Option(names = "--off", description = "Switch off the settings not given.")
     private boolean isOff;
-
-    /** The settings by the names of their fields, as they are typed; null for one that is off. */
-    private static Map<String, String> fields(PriceProtection.Settings settings) {
-        return fields(
-                Limit.decimalText(settings.collar()),
-                Limit.decimalText(settings.dynamicBand()),
-                Limit.decimalText(settings.staticBand()),
-                whole(settings.minTicks()),
-                whole(settings.auctionSeconds()),
-                whole(settings.randomEndSeconds()));
-    }
-
-    private static Map<String, String> fields(String... values) {
-        List<String> names =
-                List.of("collar", "dynamicBand", "staticBand", "minTicks", "auctionSeconds", "randomEndSeconds");
-        Map<String, String> fields = new LinkedHashMap<>();
-        for (int i = 0; i < values.length; i++) {
-            if (values[i] != null) {
-                fields.put(names.get(i), values[i]);
-            }
-        }
-        return fields;
-    }
-
-    private static String whole(int value) {
-        return value == PriceProtection.ABSENT_INT ? null : Integer.toString(value);
-    }
-
-    /** Sets the defaults, and the reference price unless it is null. */
-    static void protect(TerminalSession desk, Tradable instrument, String reference) {
-        send(desk, instrument, fields(DEFAULTS), reference);
-    }
-
-    private static void send(TerminalSession desk, Tradable instrument, Map<String, String> fields, String reference) {
-        if (reference != null) {
-            Amounts.price(instrument, reference);
-        }
-        OperatorRequest request = new OperatorRequest(REQUEST, instrument);
-        fields.forEach((field, typed) -> set(request, field, typed));
-        request.send(desk, "The protection of " + instrument.symbol() + " is unchanged.");
-        if (reference != null) {
-            new OperatorRequest("ReferencePriceRequest", instrument)
-                    .set("price", reference)
-                    .send(desk, "The protection of " + instrument.symbol() + " is set, but not its reference price.");
-        }
-    }
-
-    private static void set(OperatorRequest request, String field, String typed) {
-        String unit = field.endsWith("Seconds") ? "s$" : "%$";
-        request.set(field, "off".equalsIgnoreCase(typed) ? null : typed.replaceFirst(unit, ""));
-    }
 
     @Override
     protected ShardScope scope() {
@@ -148,35 +53,30 @@ final class ProtectCommand extends DeskCommand {
 
     @Override
     protected int run() {
-        Map<String, String> named = fields(collar, dynamicBand, staticBand, minTicks, auctionSeconds, randomEndSeconds);
         check(!(takesDefaults && isOff), "--defaults and --off are mutually exclusive");
         check(
-                takesDefaults || isOff || !named.isEmpty() || reference != null || priceGuard != null,
+                takesDefaults || isOff || options.isGiven(),
                 "Name a setting, --defaults or --off. 'tally instrument show " + symbol + "' shows the current ones");
-        OperatorRequest trial = new OperatorRequest(DataDictionary.operatorCommand(REQUEST));
-        named.forEach((field, typed) -> set(trial, field, typed));
+        OperatorCommand command = options.appliedTo(takesDefaults ? DEFAULTS : PriceProtection.Settings.NONE);
+        String guard = options.guardOr(takesDefaults ? ProtectionCommands.DEFAULT_GUARD : MarginOptions.OFF);
 
         Tradable instrument = directory().instrument(symbol);
+        options.checkReference(instrument);
         SafeguardRequests safeguards = new SafeguardRequests(desk(), instrument);
-        if (priceGuard != null) {
-            SafeguardRequests.maxJump(priceGuard);
+        boolean setsGuard = options.hasGuard()
+                || (takesDefaults || isOff)
+                        && desk().hasSolvency()
+                        && SafeguardsView.appliesTo(directory().cleared(instrument.id()));
+        if (setsGuard) {
             safeguards.derivative();
         }
-        Map<String, String> merged = fields(
-                takesDefaults
-                        ? DEFAULTS
-                        : isOff
-                                ? PriceProtection.Settings.NONE
-                                : ProtectionView.of(desk(), instrument)
-                                        .protection()
-                                        .settings());
-        merged.putAll(named);
-        send(desk(), instrument, merged, reference);
-        if (priceGuard != null) {
-            safeguards.guard(priceGuard);
-        } else if ((takesDefaults || isOff)
-                && SafeguardsView.appliesTo(directory().cleared(instrument.id()))) {
-            safeguards.guardIfPossible(isOff ? MarginOptions.OFF : null, this::warn);
+        if (!takesDefaults && !isOff) {
+            command = options.appliedTo(
+                    ProtectionView.of(desk(), instrument).protection().settings());
+        }
+        options.send(desk(), instrument, command, "The protection of " + symbol + " is unchanged.");
+        if (setsGuard) {
+            safeguards.guard(guard, "The price guard of " + symbol + " is unchanged.");
         }
         return show(instrument);
     }
@@ -191,7 +91,7 @@ final class ProtectCommand extends DeskCommand {
         if (SafeguardsView.appliesTo(cleared)) {
             new SafeguardsView(cleared).addTo(now.isProtected() ? table : table.row("collar, bands", "none"));
         } else if (!now.isProtected()) {
-            return print(symbol + " is unprotected: it has no collar and no price bands");
+            return print(symbol + " has no collar and no price bands");
         }
         return print(table, "", "symbol", symbol);
     }
@@ -203,8 +103,11 @@ final class ProtectCommand extends DeskCommand {
     @Command(
             name = "protections",
             description = "Lists collars, price bands and the safeguards of derivatives.",
-            footer = "  tally instrument protections")
+            footer = {"  tally instrument protections", "  tally instrument protections --missing"})
     static final class ListAll extends DeskCommand {
+        @Option(names = "--missing", description = "List what each instrument lacks, with the command that adds it.")
+        private boolean listsMissing;
+
         @Override
         protected ShardScope scope() {
             return ShardScope.LIST;
@@ -216,6 +119,13 @@ final class ProtectCommand extends DeskCommand {
                     orNone(() -> ProtectionView.of(desk(), directory().instruments()));
             Map<Integer, ClearedInstrument> cleared =
                     all.isEmpty() ? Map.of() : directory().cleared();
+            if (listsMissing) {
+                return printMissing(all.stream()
+                        .flatMap(each -> MissingProtection.of(
+                                each, cleared.get(each.instrument().id()))
+                                .stream())
+                        .toList());
+            }
             if (isJson()) {
                 return print(new JsonFields()
                         .put(
@@ -251,10 +161,33 @@ final class ProtectCommand extends DeskCommand {
             }
             return print(
                     table,
-                    "no instruments; add one with 'tally instrument add ABC --protect'",
+                    "no instruments; add one with 'tally instrument add ABC'",
                     "symbol",
                     "phase",
                     SafeguardsView.STATUS);
+        }
+
+        private int printMissing(List<MissingProtection> missing) {
+            if (isJson()) {
+                return print(new JsonFields()
+                        .put(
+                                "missing",
+                                missing.stream()
+                                        .map(each -> new JsonFields()
+                                                .put("symbol", each.symbol())
+                                                .put("lacks", each.name())
+                                                .put("command", commandOf(each)))
+                                        .toList()));
+            }
+            TextTable table = new TextTable("instrument", "lacks", "to add it");
+            missing.forEach(each -> table.row(each.symbol(), each.name(), commandOf(each)));
+            return print(table, "no instrument lacks a protection", "instrument", "lacks", "to add it");
+        }
+
+        private String commandOf(MissingProtection missing) {
+            return Stream.concat(missing.command().stream(), connection().words().stream())
+                    .map(Wording::quoted)
+                    .collect(Collectors.joining(" ", "tally ", ""));
         }
     }
 }

@@ -116,7 +116,10 @@ public final class SafeguardCommands {
                     rate != null || rateOption != null,
                     "Give a percentage, or 'off'. 'tally instrument show' has the current guard");
             check(rate == null || rateOption == null, "The percentage is given twice");
-            requests().guard(rate == null ? rateOption : rate);
+            requests()
+                    .guard(
+                            SafeguardRequests.maxJump(rate == null ? rateOption : rate),
+                            "The price guard is unchanged.");
             return show();
         }
     }

@@ -1,7 +1,6 @@
 package org.tallystick.terminal.reference;
 
 import java.math.BigDecimal;
-import java.util.function.Consumer;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.ClearedInstrument;
@@ -18,12 +17,6 @@ import org.tallystick.terminal.desk.TerminalSession;
  * given lead.
  */
 record SafeguardRequests(TerminalSession desk, Tradable instrument) {
-    /** In percent: above a real move between two prices of a feed, and far below a slipped digit. */
-    static final String DEFAULT_GUARD = "10";
-
-    static final String GUARD_HELP =
-            "Hold an index, a given mark or a final price that jumps by more, until it is confirmed.";
-
     /** A typed guard as its request takes it; null for off. */
     static String maxJump(String typed) {
         return MarginOptions.OFF.equalsIgnoreCase(typed)
@@ -70,19 +63,10 @@ record SafeguardRequests(TerminalSession desk, Tradable instrument) {
                 .send(desk, lead);
     }
 
-    void guard(String typed) {
+    /** Sets the guard to a percentage, or removes it for null. */
+    void guard(String maxJump, String lead) {
         new OperatorRequest("PriceGuardRequest", instrument)
-                .set("maxJump", maxJump(typed))
-                .send(desk, "The price guard of " + instrument.symbol() + " is unchanged.");
-    }
-
-    /** Sets the guard along with other protection, which older rules have too. Null stands for the default. */
-    void guardIfPossible(String typed, Consumer<String> warnings) {
-        if (desk.hasSolvency()) {
-            guard(typed == null ? DEFAULT_GUARD : typed);
-        } else if (typed == null) {
-            warnings.accept(instrument.symbol()
-                    + " gets no price guard: that needs version 4 of the rules. See 'tally cluster upgrade --help'.");
-        }
+                .set("maxJump", maxJump)
+                .send(desk, lead);
     }
 }

@@ -15,7 +15,7 @@ import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.Wording;
 
-/** Whether a derivative is protected and its prices are fresh, with its guard, price age and budget, in text and in JSON. */
+/** Whether a derivative's prices are fresh, with its guard, price age and budget, in text and in JSON. */
 public record SafeguardsView(ClearedInstrument instrument) {
     /** The heading of {@link #status}. */
     public static final String STATUS = "status";
@@ -46,12 +46,9 @@ public record SafeguardsView(ClearedInstrument instrument) {
                 view.status());
     }
 
-    /** {@code protected}, or all that is wrong. */
+    /** {@code ok}, or all that is wrong. */
     public String status() {
-        StringJoiner status = new StringJoiner(", ").setEmptyValue("protected");
-        if (instrument.isUnprotected()) {
-            status.add("unprotected");
-        }
+        StringJoiner status = new StringJoiner(", ").setEmptyValue("ok");
         if (instrument.safeguards().isStale()) {
             status.add("stale");
         }
@@ -64,13 +61,6 @@ public record SafeguardsView(ClearedInstrument instrument) {
         return it.heldPrice() == null
                 ? null
                 : Wording.word(it.heldKind()) + " " + it.heldPrice().toPlainString() + " held";
-    }
-
-    /** What an unprotected derivative lacks. */
-    String lack() {
-        return instrument.safeguards().isInForce()
-                ? "an index: tally money index " + instrument.symbol() + " PRICE"
-                : "version 4 of the rules: see 'tally cluster upgrade --help'";
     }
 
     /** Adds a row with a name and a value for each. */
@@ -88,9 +78,6 @@ public record SafeguardsView(ClearedInstrument instrument) {
             table.row("last accepted", it.anchor().toPlainString() + " at " + ProtectionView.time(it.anchorTimeNs()));
         }
         table.row(STATUS, status() + (it.isStale() ? ": orders must reduce a position" : ""));
-        if (instrument.isUnprotected()) {
-            table.row("needs", lack());
-        }
         if (it.heldPrice() != null) {
             String price = instrument.symbol() + " " + it.heldPrice().toPlainString();
             table.row(
@@ -103,8 +90,7 @@ public record SafeguardsView(ClearedInstrument instrument) {
 
     public JsonFields addTo(JsonFields json) {
         Safeguards it = instrument.safeguards();
-        return json.put("unprotected", instrument.isUnprotected())
-                .put("stale", it.isStale())
+        return json.put("stale", it.isStale())
                 .put("heldPrice", it.heldPrice())
                 .put("heldKind", it.heldKind())
                 .put("maxJump", maxJump())
@@ -115,7 +101,8 @@ public record SafeguardsView(ClearedInstrument instrument) {
                 .put("spentToday", it.spentToday());
     }
 
-    private String maxJump() {
+    /** The price guard in percent, or null. */
+    String maxJump() {
         Safeguards it = instrument.safeguards();
         return it.maxJump() == null ? null : it.maxJump().stripTrailingZeros().toPlainString();
     }

@@ -25,7 +25,8 @@ final class SettlementOptions {
     @Option(
             names = "--funding-every",
             paramLabel = "INTERVAL",
-            description = "The exchange pays funding at this interval, like 1h; default: only on command.")
+            description =
+                    "The exchange pays funding at this interval, like 1h. A perpetual needs it, or 'off' to pay only on command.")
     private String interval;
 
     @Option(
@@ -34,8 +35,18 @@ final class SettlementOptions {
             description = "How far a future stands above its index, from -10 to 10; default: 0.")
     private String basis;
 
+    /** Whether any term differs from those of a bare definition. */
     boolean isGiven() {
-        return Stream.of(fee, period, interval, basis).anyMatch(Objects::nonNull);
+        return Stream.of(fee, period, basis).anyMatch(Objects::nonNull) || isScheduled();
+    }
+
+    /** Whether a funding interval or 'off' is given. */
+    boolean statesInterval() {
+        return interval != null;
+    }
+
+    private boolean isScheduled() {
+        return interval != null && !SettlementRequests.isOff(interval);
     }
 
     void check(boolean isFuture, boolean isPerpetual) {
@@ -55,7 +66,7 @@ final class SettlementOptions {
         SettlementRequests requests = new SettlementRequests(instrument);
         return Stream.of(
                         fee == null ? null : requests.fee(fee, rangePpm),
-                        period == null && interval == null ? null : requests.funding(period, interval),
+                        period == null && !isScheduled() ? null : requests.funding(period, interval),
                         basis == null ? null : requests.basis(basis, null))
                 .filter(Objects::nonNull)
                 .toList();

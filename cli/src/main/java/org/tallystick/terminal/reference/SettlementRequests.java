@@ -38,9 +38,13 @@ record SettlementRequests(Tradable instrument) {
                                 "The highest is the liquidation range, which --house-range and the maintenance margin set."));
     }
 
+    static boolean isOff(String interval) {
+        return interval.matches("(?i)off|none|never|0[a-z]*");
+    }
+
     /** Null leaves a value as it is. */
     OperatorRequest funding(String period, String interval) {
-        boolean isOff = interval != null && interval.matches("(?i)off|none|never|0[a-z]*");
+        boolean isOff = interval != null && isOff(interval);
         return new OperatorRequest("FundingTermsRequest", instrument)
                 .units("fundingPeriodMs", millis("funding period", period))
                 .units("fundingIntervalMs", isOff ? 0 : millis("funding interval", interval));

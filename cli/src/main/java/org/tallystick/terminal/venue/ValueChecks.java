@@ -88,6 +88,7 @@ final class ValueChecks {
             case "fix" -> checkAddresses(key, file.fix);
             case "binary" -> checkAddresses(key, file.binary);
             case VenueFile.INSTRUMENTS -> checkInstruments();
+            case VenueFile.INSTRUMENT_OPTIONS -> checkInstrumentOptions(key);
             default ->
                 venue.checkedParts().stream()
                         .filter(part -> key.equals(part.kind() + ".options"))
@@ -135,14 +136,25 @@ final class ValueChecks {
         }
     }
 
+    private void checkInstrumentOptions(String key) {
+        checkNotReserved(key, List.of("--dir", "--json", "--timeout"));
+        parse(
+                key,
+                Stream.concat(Stream.of("instrument", "add"), file.listing("ABC").stream())
+                        .toList());
+    }
+
+    private void checkNotReserved(String key, List<String> alsoReserved) {
+        for (String word : conf.words(key)) {
+            String name = word.split("=", 2)[0];
+            conf.require(!RESERVED.contains(name) && !alsoReserved.contains(name), key, word + NOT_SETTABLE);
+        }
+    }
+
     private void checkOptions(String key, Part part) {
         List<String> given = conf.words(key);
-        List<String> ofKind = RESERVED_BY_KIND.getOrDefault(part.kind(), List.of());
-        for (String word : given) {
-            String name = word.split("=", 2)[0];
-            conf.require(!RESERVED.contains(name) && !ofKind.contains(name), key, word + NOT_SETTABLE);
-        }
-        ParseResult parsed = parse(key, part);
+        checkNotReserved(key, RESERVED_BY_KIND.getOrDefault(part.kind(), List.of()));
+        ParseResult parsed = parse(key, part.arguments());
         conf.require(
                 !parsed.hasSubcommand() && !parsed.isUsageHelpRequested() && !parsed.isVersionHelpRequested(),
                 key,
@@ -167,8 +179,8 @@ final class ValueChecks {
                 .anyMatch(folder::equals);
     }
 
-    private ParseResult parse(String key, Part part) {
-        List<String> words = new ArrayList<>(part.arguments());
+    private ParseResult parse(String key, List<String> line) {
+        List<String> words = new ArrayList<>(line);
         try {
             return commands.take(words).parseArgs(words.toArray(String[]::new));
         } catch (OverwrittenOptionException e) {

@@ -30,6 +30,7 @@ final class VenueFile {
     static final String FEEDS = "feeds";
     static final String RETENTION = "retention";
     static final String INSTRUMENTS = "instruments";
+    static final String INSTRUMENT_OPTIONS = "instruments.options";
     static final String METRICS = "metrics";
     static final String BOOTSTRAP_KEY = "node.bootstrapKey";
     static final String NODE_PREFIX = "node.";
@@ -137,6 +138,7 @@ final class VenueFile {
         EnumSet.range(PartKind.HTTP, PartKind.RELAY).forEach(kind -> known.add(kind.toString()));
         EnumSet.range(PartKind.FEED, PartKind.RELAY)
                 .forEach(kind -> known.addAll(List.of(kind + ".heap", kind + ".options")));
+        known.add(INSTRUMENT_OPTIONS);
         known.add(VenueHosts.KEY);
         Stream.of(PartKind.values()).map(VenueHosts::keyOf).forEach(known::add);
         Stream.of(NodeSettings.Key.values()).forEach(key -> known.add(NODE_PREFIX + key.text));
@@ -159,6 +161,12 @@ final class VenueFile {
                 nodeSettings.put(setting, value);
             }
         });
+    }
+
+    /** The arguments of {@code instrument add} for one of the file's symbols. */
+    List<String> listing(String symbol) {
+        return Stream.concat(Stream.of(symbol), conf.words(INSTRUMENT_OPTIONS).stream())
+                .toList();
     }
 
     boolean hasOpenMetrics() {

@@ -59,7 +59,7 @@ final class VenueInitCommand extends VenueJob {
             seal = on # signs the record
             export = duckdb:export.duckdb # or postgres://USER@HOST/DATABASE
             relay = on # moves money between shards, if there are several
-            instruments = ABC # added once, with tick 0.01, lot 1 and no money
+            instruments = ABC # added once, with tick 0.01, lot 1, collar, bands and no money
 
             # feeds = 2 # default: 2, or 1 with one node
             # metrics = 0.0.0.0 # lets other machines scrape; default: 127.0.0.1

@@ -183,12 +183,23 @@ final class VenueSetup {
         }
     }
 
+    private boolean add(String symbol) throws IOException {
+        try {
+            return desk.add("instrument add", venue.file.listing(symbol).toArray(String[]::new));
+        } catch (IllegalStateException e) {
+            throw new IllegalStateException(
+                    symbol + ": " + e.getMessage() + "\nThe venue file has the options of 'instrument add' in "
+                            + VenueFile.INSTRUMENT_OPTIONS + ".",
+                    e);
+        }
+    }
+
     void addInstruments() throws IOException {
         Path file = venue.folder.resolve(SettingFiles.VENUE_LISTED);
         Set<String> listed = new TreeSet<>(Files.exists(file) ? Files.readAllLines(file) : List.of());
         for (String symbol : venue.file.instruments) {
             if (listed.add(symbol)) {
-                if (desk.add("instrument add", symbol)) {
+                if (add(symbol)) {
                     say.accept("added the instrument " + symbol);
                 } else if (!venue.isSpread()) {
                     say.accept(symbol + " exists already");

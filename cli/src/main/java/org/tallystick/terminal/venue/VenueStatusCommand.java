@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.codecs.types.SiteState;
+import org.tallystick.terminal.cluster.ProtectionStatus;
 import org.tallystick.terminal.console.CatchUpStatus;
 import org.tallystick.terminal.console.ClockStatus;
 import org.tallystick.terminal.console.ExitCodes;
@@ -27,7 +28,8 @@ import picocli.CommandLine.Option;
         name = "status",
         description = {
             "Shows each part, its lag and free space, and the age of backup and seal.",
-            "It needs no key and no leader, and also sees the parts that systemd runs, and those of the other hosts."
+            "It needs no key and no leader, and also sees the parts that systemd runs, and those of the other hosts.",
+            "If every part is up, it also asks which instruments lack a protection, except with --json. That needs a key."
         },
         exitCodeList = {
             "0:every part is up",
@@ -76,6 +78,9 @@ final class VenueStatusCommand extends VenueJob {
                 watch.cluster(shard)
                         .map(SiteStatus::new)
                         .ifPresent(sites -> sites.lines().forEach(line -> say("%s%s", name, line)));
+            }
+            if (PartStatus.UP.equals(state)) {
+                sayAll(ProtectionStatus.lines(commands(), List.of("--cluster=" + venue.folder), this::warn));
             }
             if (watch.site != SiteState.RETIRED) {
                 say(

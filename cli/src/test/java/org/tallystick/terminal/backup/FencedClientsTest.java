@@ -92,7 +92,7 @@ final class FencedClientsTest {
         List.of(
                         "instrument add ABC",
                         "money asset USD 2",
-                        "instrument add GOLD --future --quote USD --tick 1 --margin 10/5 --index 100",
+                        "instrument add GOLD --future --quote USD --tick 1 --margin 10/5 --max-price-age off --index 100",
                         "participant add BOB",
                         "backup create --to @/b")
                 .forEach(line -> tally(line + " --cluster @/c").done());

@@ -116,8 +116,8 @@ final class BenchRemoteCommandTest {
         operate(
                 "instrument add BENCH1 --phase closed",
                 "money asset USD 2",
-                "instrument add BENCH2 --quote USD --future --margin 10/5 --mark 10",
-                "instrument add BENCH3",
+                "instrument add BENCH2 --quote USD --future --margin 10/5 --max-price-age off --mark 10",
+                "instrument add BENCH3 --uncleared",
                 "order buy 1 BENCH3 stop 20.00 --as ALICE");
         refuses(TRADER + " --instrument BENCH1", "tally instrument phase BENCH1 continuous");
         refuses(TRADER + " --instrument BENCH2", "would move money");

@@ -36,6 +36,8 @@ import org.tallystick.testing.WebClient;
 
 /** Two shards in this process, and the three ways to administer them. */
 final class AdminDrivers implements AutoCloseable {
+    static final String UNCLEARED = ",'clearing':null";
+
     static final String DONE = "DONE";
     static final String OPERATOR = "OPERATOR";
 
@@ -135,8 +137,8 @@ final class AdminDrivers implements AutoCloseable {
 
     String addInstrument(Driver driver, String symbol, Integer shard) {
         return switch (driver) {
-            case TERMINAL -> typed("instrument add " + symbol + (shard == null ? "" : " --shard " + shard));
-            case HTTP -> posted("/admin/asset?shard=" + Objects.toString(shard, "auto"), instrument(symbol, ""));
+            case TERMINAL -> typed("instrument add " + symbol + " --uncleared" + (shard == null ? "" : " --shard " + shard));
+            case HTTP -> posted("/admin/asset?shard=" + Objects.toString(shard, "auto"), instrument(symbol, UNCLEARED));
             case JAVA -> called(() -> admin.addInstrument(symbol, shard));
         };
     }

@@ -62,26 +62,26 @@ final class ChangeCommandsTest {
 
     @Test
     void shouldAmendRenameAndRelist() {
-        int id = type("instrument add ABC --shard 0").get("instrumentId").asInt();
-        type("instrument add XYZ --shard 1");
+        int id = type("instrument add ABC --uncleared --shard 0").get("instrumentId").asInt();
+        type("instrument add XYZ --uncleared --shard 1");
         typed("instrument amend ABC --tick 0.05 --name Letters").says("tick 0.05 (was 0.01)", "description Letters");
         typed("instrument amend ABC --tick 0.001").fails(ExitCodes.WRONG_USAGE, "2 decimals");
         typed("instrument amend ABC --taker-fee 1").fails(ExitCodes.FAILED, "was not changed");
         typed("instrument rename ABC XYZ --shard 0").fails(ExitCodes.FAILED, "on shard 1");
         type("instrument rename ABC ABD");
         typed("instrument delist ABD").says("ABD");
-        assertTrue(type("instrument add ABD --future --quote USD --margin 10/5 --mark 100")
+        assertTrue(type("instrument add ABD --future --quote USD --margin 10/5 --max-price-age off --mark 100")
                         .get("instrumentId")
                         .asInt()
                 > id);
         type("money final ABD 100");
-        typed("instrument add ABD").says("in place of the expired one");
+        typed("instrument add ABD --uncleared").says("in place of the expired one");
     }
 
     @Test
     void shouldMoveADerivativeWithItsTermsAndLimits() {
         type(
-                "instrument add GOLD --future --quote USD --margin 10/5 --taker-fee 0.1 --index 100 --basis 2 --liquidation-fee 1 --mark 101 --protect --shard 0");
+                "instrument add GOLD --future --quote USD --margin 10/5 --max-price-age off --taker-fee 0.1 --index 100 --basis 2 --liquidation-fee 1 --mark 101 --shard 0");
         type("participant limit LONG order-quantity 5 --symbol GOLD");
         type("order buy 1 GOLD at 100 --as LONG");
         type("order sell 1 GOLD at 100 --as SHORT");
@@ -109,7 +109,7 @@ final class ChangeCommandsTest {
     @Test
     void shouldMoveAFundingScheduleAndAFeeAboveANarrowedRange() {
         type(
-                "instrument add PERP --perpetual --quote USD --margin 10/5 --index 100 --funding-period 4h --funding-every 1h --liquidation-fee 3 --shard 0");
+                "instrument add PERP --perpetual --quote USD --margin 10/5 --max-price-age off --index 100 --funding-period 4h --funding-every 1h --liquidation-fee 3 --shard 0");
         type("money terms PERP --house-range 2");
         type("instrument move PERP --to 1");
         typed("instrument show PERP --shard 1").says("period 4h, paid every 1h", "longs pay", "liquidation fee    2%");
@@ -117,7 +117,7 @@ final class ChangeCommandsTest {
 
     @Test
     void shouldCompleteAMoveThatWasInterruptedAtAnyStep() {
-        type("instrument add HOP --tick 0.25 --shard 0");
+        type("instrument add HOP --uncleared --tick 0.25 --shard 0");
         boolean wasInterrupted = true;
         for (int steps = 0; wasInterrupted; steps++) {
             int target = 1 - steps % 2;

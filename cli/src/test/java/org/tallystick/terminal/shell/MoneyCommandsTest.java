@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PipedInputStream;
@@ -85,7 +87,7 @@ final class MoneyCommandsTest {
     }
 
     private static void addPerpetual(String symbol) {
-        seat.type("instrument add " + symbol + " --perpetual --quote EUR --tick 0.5 --margin 10/5 --mark 100")
+        seat.type("instrument add " + symbol + " --perpetual --quote EUR --tick 0.5 --margin 10/5 --max-price-age off --funding-every off --no-protect --mark 100")
                 .done();
     }
 
@@ -134,7 +136,7 @@ final class MoneyCommandsTest {
         seat.type("instrument add EUR").fails(FAILED, "is an asset");
         seat.type(
                         add
-                                + "--margin 10/5 --tier 5000:20/10 --multiplier 10 --lot 0.1 --house-range 2 --max-positions 9 --mark-interval 1h")
+                                + "--margin 10/5 --tier 5000:20/10 --multiplier 10 --lot 0.1 --house-range 2 --max-positions 9 --mark-interval 1h --index 7 --max-price-age off --price-guard off")
                 .says("maintenance 10% above 5000.00 EUR", "computed 3600 s", "at most 9");
         seat.type("money mark TERMS 7", "money insure TERMS 5", "money final TERMS 8", "instrument list")
                 .says("future, expired", "10/5+");
@@ -145,8 +147,64 @@ final class MoneyCommandsTest {
     }
 
     @Test
+    void shouldAskForWhatHasNoDefaultAndAddNothingWithoutIt() {
+        String add = "instrument add ASK --perpetual --quote EUR --tick 1 --margin 10/5 --mark 100 --mark-interval 1h";
+        seat.type("instrument add ASK").fails(USAGE, "move no money", "--quote", "--uncleared");
+        seat.type(add).fails(USAGE, "--max-price-age off", "--funding-every off", "Give --index");
+        String stated = add + " --max-price-age off --funding-every off --index ";
+        seat.type(stated + "10").fails(USAGE, "differ by more than the price guard of 10%");
+        seat.type(stated + "100 --collar 0").fails(USAGE, "not a valid collar");
+        seat.type(stated + "100 --uncleared").fails(USAGE, "mutually exclusive");
+        seat.type("instrument show ASK").fails(FAILED, "no instrument");
+
+        Typed added = seat.type(stated + "101 --json");
+
+        assertEquals("10 20", added.text("/clearing/maxJump") + " " + added.text("/protection/collar"));
+        assertRefused("money index ASK 10", "PRICE_JUMP", "91");
+    }
+
+    @Test
+    void shouldComputeAMarkOnlyWithAnIndex() {
+        addPerpetual("TIN");
+        seat.type("buy 1 TIN at 101 --as MAKER", "money mark TIN").fails(FAILED, "Without an index", "money index");
+        seat.type("money index TIN 100", "money mark TIN").says("mark 100.0");
+    }
+
+    @Test
+    void shouldNameEachMissingProtectionWithACommandThatAddsIt() {
+        addPerpetual("ORE");
+        seat.type("money funding-terms ORE --every 1h").done();
+        assertEquals(List.of("collar, bands", "price guard", "index", "maximum price age"), addMissing("ORE"));
+        seat.type("money funding-terms ORE --every off", "instrument protect ORE --collar off").done();
+        assertEquals(List.of("collar", "funding interval"), addMissing("ORE"));
+        seat.type("instrument protect ORE --dynamic-band off --static-band off").done();
+        assertEquals(List.of("bands"), addMissing("ORE"));
+        assertEquals(List.of(), addMissing("ORE"));
+    }
+
+    /** Runs the commands that add what an instrument lacks, and returns what that was. */
+    private static List<String> addMissing(String symbol) {
+        List<String> lacks = new ArrayList<>();
+        for (JsonNode row : seat.type("instrument protections --missing --json").json().get("missing")) {
+            if (symbol.equals(row.get("symbol").asText())) {
+                lacks.add(row.get("lacks").asText());
+                String command = row.get("command").asText().replaceFirst("^tally ", "");
+                seat.type(command.replace(" PRICE", " 100").replace(" INTERVAL", " 1h")).done();
+            }
+        }
+        return lacks;
+    }
+
+    @Test
+    void shouldReplaceFeeRatesOnlyIfBothAreStated() {
+        fund("FEE", "1");
+        seat.type("money fee-rates FEE --taker-fee-ppm 200").fails(USAGE, "--maker-fee-ppm", "'off'");
+        seat.type("money fee-rates FEE --taker-fee-ppm 200 --maker-fee-ppm off").says("no maker-fee-ppm", "200");
+    }
+
+    @Test
     void shouldGiveNoInstrumentTheNumberOfAnAsset() {
-        int next = seat.type("instrument add BEFORE --json")
+        int next = seat.type("instrument add BEFORE --uncleared --json")
                         .json()
                         .get("instrumentId")
                         .asInt()
@@ -154,7 +212,7 @@ final class MoneyCommandsTest {
         seat.type("money asset LOW 0 --id " + next).done();
         assertEquals(
                 next + 1,
-                seat.type("instrument add AFTER --json")
+                seat.type("instrument add AFTER --uncleared --json")
                         .json()
                         .get("instrumentId")
                         .asInt());
@@ -226,7 +284,7 @@ final class MoneyCommandsTest {
         List<String> news = new CopyOnWriteArrayList<>();
         seat.shell.tellNewsTo(news::add);
         seat.type(
-                        "instrument add RICE --future --quote EUR --tick 1 --margin 10/5 --house-range 2 --index 100 --budget 7",
+                        "instrument add RICE --future --quote EUR --tick 1 --margin 10/5 --max-price-age off --no-protect --house-range 2 --index 100 --budget 7",
                         "sell 10 RICE at 100 --as BEN",
                         "buy 10 RICE at 100 --as ANN",
                         "buy 4 RICE at 92 --as MAKER",
@@ -284,13 +342,13 @@ final class MoneyCommandsTest {
     @Test
     void shouldReplaceOnlyTheTermsThatAreNamed() {
         seat.type(
-                        "instrument add WOOL --future --quote EUR --margin 10/5 --tier 900:20/10 --house-range 2 --max-price-age 1h --mark 5")
-                .says("unprotected");
+                        "instrument add WOOL --future --quote EUR --margin 10/5 --no-protect --tier 900:20/10 --house-range 2 --max-price-age 1h --mark 5")
+                .says("3600 s");
         seat.type("money terms WOOL --margin 12/6").says("initial 12%", "above 900.00", " 2%", "3600 s");
         assertRefused("money terms WOOL --tier 50:20/10 --tier 40:30/15", "BAD_TIERS", "50.00");
         seat.type("money terms WOOL").fails(USAGE, "Name --margin");
         seat.type("money terms WOOL --max-price-age 1ms").says("initial 12%");
-        Polling.await(() -> seat.type("instrument list").done().contains("unprotected, stale"));
+        Polling.await(() -> seat.type("instrument list").done().contains("stale"));
         assertEquals(
                 "STALE_PRICE", seat.type("buy 1 WOOL at 5 --as MAKER --json").text(CODE));
         seat.type("money index WOOL 5", "money terms WOOL --tier off --house-range off --max-price-age off --json")
@@ -298,14 +356,14 @@ final class MoneyCommandsTest {
                         "\"maintenancePpm\":60000}]",
                         "\"houseRangePpm\":60000",
                         "\"maxPriceAgeMs\":null",
-                        "\"unprotected\":false,\"stale\":false");
+                        "\"stale\":false");
         assertRefused("money budget WOOL -1", "BAD_VALUE", "0.00");
         seat.type("money budget WOOL 5", "money budget WOOL 0").says("5.00 EUR a day", "0.00 EUR a day");
     }
 
     @Test
     void shouldKeepFeedingAfterAHeldPriceAndNameTheCommandThatConfirmsIt() throws IOException {
-        seat.type("instrument add SOY --future --quote EUR --tick 1 --margin 10/5 --index 100 --protect")
+        seat.type("instrument add SOY --future --quote EUR --tick 1 --margin 10/5 --max-price-age off --index 100")
                 .done();
         Path file = Files.writeString(files.resolve("prices.csv"), "SOY,10\nSOY,101\nSOY,150\n");
         Typed feed = seat.type("money feed --json " + file).fails(FAILED, "line 1:", "would pass is 111");
@@ -328,7 +386,7 @@ final class MoneyCommandsTest {
 
     @Test
     void shouldNotTakeThousandsForDecimals() throws IOException {
-        seat.type("instrument add PERP --perpetual --quote EUR --tick 0.1 --margin 10/5 --mark 64000")
+        seat.type("instrument add PERP --perpetual --quote EUR --tick 0.1 --margin 10/5 --max-price-age off --funding-every off --no-protect --mark 64000")
                 .done();
         Path file = files.resolve("prices.csv");
         String feed = "money feed --set mark --symbol PERP " + file;
@@ -347,7 +405,7 @@ final class MoneyCommandsTest {
 
     @Test
     void shouldTakeTheReadingNearTheMark() throws IOException {
-        seat.type("instrument add FX --future --quote EUR --tick 0.001 --lot 1000 --margin 10/5")
+        seat.type("instrument add FX --future --quote EUR --tick 0.001 --lot 1000 --margin 10/5 --max-price-age off --no-protect")
                 .done();
         Path file = Files.writeString(files.resolve("prices.csv"), "FX;1.085");
         String feed = "money feed --set mark " + file;
@@ -364,7 +422,7 @@ final class MoneyCommandsTest {
 
     @Test
     void shouldFeedDecimalCommasBelowTitles() throws IOException {
-        seat.type("instrument add RYE --perpetual --quote EUR --tick 0.1 --margin 10/5 --mark 64000")
+        seat.type("instrument add RYE --perpetual --quote EUR --tick 0.1 --margin 10/5 --max-price-age off --funding-every off --no-protect --mark 64000")
                 .done();
         Path file = files.resolve("prices.csv");
         String feed = "money feed --set mark --symbol RYE " + file;
@@ -472,7 +530,7 @@ final class MoneyCommandsTest {
 
     @Test
     void shouldTakeSettlementTermsAsTheyAreTyped() {
-        String add = "instrument add OAT --perpetual --quote EUR --margin 10/5 --index 100 --mark 101 --protect ";
+        String add = "instrument add OAT --perpetual --quote EUR --margin 10/5 --max-price-age off --index 100 --mark 101 ";
         assertRefused(add + "--house-range 2 --liquidation-fee 2.5", "BAD_VALUE", "2");
         assertRefused(add + "--funding-period 0", "BAD_VALUE", "1s");
         seat.type(add + "--funding-every 8").fails(USAGE, "its unit");
@@ -491,7 +549,7 @@ final class MoneyCommandsTest {
     void shouldSuggestTheBasisOfAFutureThatIsQuotedOutsideItsBand() {
         assertEquals(
                 "98.00",
-                seat.type("instrument add HAY --future --quote EUR --margin 10/5 --index 100 --basis -2% --json")
+                seat.type("instrument add HAY --future --quote EUR --margin 10/5 --max-price-age off --no-protect --index 100 --basis -2% --json")
                         .text("/clearing/mark"));
         seat.type("buy 1 HAY at 102.9 --as MAKER", "sell 1 HAY at 103.1 --as MAKER", "money basis HAY -3%")
                 .says("-3%");
@@ -509,7 +567,7 @@ final class MoneyCommandsTest {
         fund("FAY", "1000");
         for (String end : List.of("money final FIG 80", "instrument delist FIG --price 80")) {
             seat.type(
-                            "instrument add FIG --future --quote EUR --tick 1 --margin 10/5 --index 100 --protect",
+                            "instrument add FIG --future --quote EUR --tick 1 --margin 10/5 --max-price-age off --index 100",
                             "sell 2 FIG at 100 --as MAKER",
                             "buy 2 FIG at 100 --as FAY")
                     .done();
@@ -526,7 +584,7 @@ final class MoneyCommandsTest {
 
     @Test
     void shouldConfirmAFinalPriceWhileAPriceFeedRuns() throws IOException {
-        seat.type("instrument add YAM --future --quote EUR --tick 1 --margin 10/5 --index 100 --protect")
+        seat.type("instrument add YAM --future --quote EUR --tick 1 --margin 10/5 --max-price-age off --index 100")
                 .done();
         Path file = Files.writeString(files.resolve("prices.csv"), "YAM,101\n".repeat(500));
         CompletableFuture<Typed> feed =

@@ -66,7 +66,7 @@ final class OlderExchangeTest {
     void shouldTakePlainOrdersUnderTheFirstRules() {
         try (Seat seat = new Seat(dir)) {
             begin(seat, 1);
-            seat.type("instrument add ABC", "buy 10 ABC at 10", "replace 1 at 11")
+            seat.type("instrument add ABC --no-protect", "buy 10 ABC at 10", "replace 1 at 11")
                     .says("order 1: buy 10 ABC at 11.00");
             seat.type("buy 10 ABC at 10 id new").fails(1, "needs version 2");
             seat.type("participant limits").fails(1, "needs version 3");
@@ -80,15 +80,15 @@ final class OlderExchangeTest {
     void shouldRefuseATaggedTermUnderTheSecondRulesAndGoOn() {
         try (Seat seat = new Seat(dir)) {
             begin(seat, 2);
-            seat.type("instrument add ABC", "participant add ALICE").done();
+            seat.type("instrument add ABC --no-protect", "participant add ALICE").done();
             seat.type("buy 10 ABC at 10 algo-id 7").fails(1, "needs version 3");
             seat.type("participant remove-session ALICE --idle").fails(1, "needs version 3");
             seat.type("keys register " + ClientKey.generate().publicKey().hex() + " --participant ALICE --roles read")
                     .fails(1, "needs version 3");
             seat.type("buy 10 ABC at 10").says("order 1");
-            seat.type("instrument add NEW --protect").fails(1, "needs version 3");
+            seat.type("instrument add NEW").fails(1, "needs version 3");
             seat.type("instrument halt ABC").fails(1, "needs version 3");
-            seat.type("instrument add NEW --future --quote USD --margin 10/5").fails(1, "needs version 3");
+            seat.type("instrument add NEW --future --quote USD --margin 10/5 --no-protect").fails(1, "needs version 3");
             seat.type("money deposit USD ALICE 1").fails(1, "needs version 3");
             seat.type("account balances").fails(1, "needs version 3");
             seat.type("sell 1 ABC at market reduce-only").fails(1, "needs version 3");
@@ -99,7 +99,7 @@ final class OlderExchangeTest {
             seat.type("mmp reset").fails(1, "needs version 5");
             seat.type("mass-cancel --ids 1").fails(1, "needs version 3");
             seat.type("mass-cancel ABC --side buy").says("1 order cancelled");
-            seat.type("instrument add NEW --phase pre-open", "instrument phase NEW continuous --uncross")
+            seat.type("instrument add NEW --no-protect --phase pre-open", "instrument phase NEW continuous --uncross")
                     .says("nothing traded", "was pre-open");
 
             Path data = dir.resolve("gateway");
@@ -125,9 +125,9 @@ final class OlderExchangeTest {
         try (Seat seat = new Seat(dir)) {
             begin(seat, 3);
             String terms = " --perpetual --quote USD --tick 1 --margin 10/5 --index 100";
-            Typed added = seat.type("money asset USD 2", "instrument add GAS --protect" + terms)
-                    .says("unprotected");
-            assertTrue(added.err().contains("gets no price guard"), added::toString);
+            String add = "instrument add GAS --max-price-age off --funding-every off" + terms;
+            seat.type("money asset USD 2", add).fails(1, "needs version 4");
+            seat.type(add + " --price-guard off").done();
             seat.type(
                             "participant add CY",
                             "participant add DI",
@@ -152,11 +152,10 @@ final class OlderExchangeTest {
                     .says(": long 10 GAS liquidated at 94 (charge 40.00 USD");
 
             String said = Typed.alone("cluster upgrade --timeout 60 --dir " + dir)
-                    .says("version 6 of the rules from now on", "Open positions", "money liquidation-fee")
+                    .says("version 6 of the rules from now on", "Open positions", "money liquidation-fee", "instrument protections --missing")
                     .out();
             seat.type(said.replaceFirst("(?s).*tally (watch [^\n]*).*", "$1") + " --json")
                     .says("DELEVERAGING");
-            seat.type("instrument list --json").says("\"unprotected\":false");
             assertTrue(seat.type("instrument list").err().contains("terms of version 4: GAS"));
             seat.type("instrument show GAS")
                     .says("money liquidation-fee GAS default", "money funding-terms GAS --every 8h");
@@ -173,7 +172,7 @@ final class OlderExchangeTest {
     @Test
     void shouldWarnOfScheduledFundingOnAFixedMarkUntilTheUpgrade() throws IOException {
         String warning = "has scheduled funding but no mark";
-        String terms = " --perpetual --quote USD --tick 1 --margin 10/5 --index 100 --funding-every 1h";
+        String terms = " --perpetual --quote USD --tick 1 --margin 10/5 --index 100 --funding-every 1h --max-price-age off";
         try (Seat seat = new Seat(dir)) {
             begin(seat, 5);
             seat.type("money asset USD 2").done();

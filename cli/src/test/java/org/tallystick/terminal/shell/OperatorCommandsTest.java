@@ -44,15 +44,17 @@ final class OperatorCommandsTest {
     }
 
     @Test
-    void shouldSayThatAnInstrumentIsUnprotectedUnlessItIsAddedWithProtection() {
-        Typed plain = seat.type("instrument add BARE");
+    void shouldProtectANewInstrumentUnlessThatIsSwitchedOff() {
+        Typed plain = seat.type("instrument add BARE --no-protect");
         assertEquals("added BARE: tick 0.01, lot 1, phase continuous\n", plain.done());
-        assertTrue(plain.err().matches("tally: BARE is unprotected.*\n"), plain::err);
+        Typed partly = seat.type("instrument add PART --protect --collar off --static-band 8 --json");
+        assertTrue(partly.json().at("/protection/collar").isNull());
+        assertEquals("5 8", partly.text("/protection/dynamicBand") + " " + partly.text("/protection/staticBand"));
 
-        seat.type("instrument add SAFE --protect --reference 10.001").fails(FAILED, "10.00 or 10.01");
+        seat.type("instrument add SAFE --reference 10.001").fails(FAILED, "10.00 or 10.01");
         assertEquals(
                 "",
-                seat.type("instrument add SAFE --protect --reference 10")
+                seat.type("instrument add SAFE --reference 10")
                         .says("9.50 to 10.50")
                         .err());
         assertEquals(
@@ -62,11 +64,15 @@ final class OperatorCommandsTest {
                 .says("volatility-auction", "continuous at 2", "+30 s at most");
         seat.type("instrument end-auction SAFE").says("1 at 11.00 in 1 trade", "continuous, was volatility-auction");
         seat.type("instrument protections").says("10.45 to 11.55", "BARE");
+        String status = Typed.alone("cluster status --dir " + seat.cluster.folder())
+                .says("tally instrument protect BARE --defaults --cluster", "tally instrument protect PART --collar 20")
+                .out();
+        assertFalse(status.contains("SAFE"), status);
     }
 
     @Test
     void shouldKeepTheProtectionThatIsNotNamed() {
-        seat.type("instrument add KEEP", "instrument protect KEEP --collar 10% --static-band 8 --reference 50")
+        seat.type("instrument add KEEP --no-protect", "instrument protect KEEP --collar 10% --static-band 8 --reference 50")
                 .says("no sell below 45.00, no buy above 55.00");
         Typed merged = seat.type("instrument protect KEEP --dynamic-band 2.5 --static-band off --json");
         assertEquals("10", merged.text("/protection/collar"));
@@ -81,7 +87,7 @@ final class OperatorCommandsTest {
         assertEquals(
                 merged.json().get("protection"),
                 seat.type("instrument show KEEP --json").json().get("protection"));
-        seat.type("instrument protect KEEP --off").says("unprotected");
+        seat.type("instrument protect KEEP --off").says("no collar");
     }
 
     @Test

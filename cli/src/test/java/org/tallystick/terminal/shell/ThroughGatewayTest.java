@@ -55,7 +55,7 @@ class ThroughGatewayTest {
         ClientKey.generate("CY").write(dir.resolve("cy.key"));
         inShell(
                 "money asset USD 2",
-                "instrument add GOLD --future --quote USD --tick 1 --margin 10/5 --index 100",
+                "instrument add GOLD --future --quote USD --tick 1 --margin 10/5 --max-price-age off --index 100",
                 "participant add CY",
                 "participant add DI",
                 "money deposit USD CY 900",

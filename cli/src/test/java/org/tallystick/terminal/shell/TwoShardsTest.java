@@ -151,11 +151,11 @@ final class TwoShardsTest {
     @Test
     @Order(3)
     void shouldKeepMoneyOnItsShard() throws IOException {
-        seat.type("instrument add GOLD --future --quote USD --tick 1 --margin 10/5 --mark 100 --shard 1")
+        seat.type("instrument add GOLD --future --quote USD --tick 1 --margin 10/5 --max-price-age off --mark 100 --shard 1")
                 .done();
-        seat.type("instrument add OIL --future --quote USD --tick 1 --margin 10/5 --mark 50")
+        seat.type("instrument add OIL --future --quote USD --tick 1 --margin 10/5 --max-price-age off --mark 50")
                 .says("on shard 1, where");
-        seat.type("instrument add CORN --future --quote USD --tick 1 --margin 10/5 --mark 5 --shard 0")
+        seat.type("instrument add CORN --future --quote USD --tick 1 --margin 10/5 --max-price-age off --mark 5 --shard 0")
                 .done();
         seat.type("money deposit USD ALICE 100").fails(USAGE, "--shard");
         seat.type("money insure USD 100").fails(USAGE, "--shard");

@@ -55,7 +55,7 @@ final class TwoTradersTest {
         cluster("start").says("feed " + seat.cluster.feed().address());
         seat.type(
                         "money asset USD 2",
-                        "instrument add ABC --future --quote USD --tick 0.01 --multiplier 10 --margin 10/5 --mark 10",
+                        "instrument add ABC --future --quote USD --tick 0.01 --multiplier 10 --margin 10/5 --max-price-age off --no-protect --mark 10",
                         "participant add ALICE",
                         "participant add BOB",
                         "money deposit USD ALICE 555555000",

@@ -156,7 +156,7 @@ final class AmendmentsUnderLoadTest {
 
     /** A premium of 1.00 an hour on 3,600 lots is 1.00 a second.  */
     private void schedulePerpetual() {
-        tally("instrument add PERP --perpetual --quote USD --margin 10/5 --mark 101 --index 100 --cluster @");
+        tally("instrument add PERP --perpetual --quote USD --margin 10/5 --max-price-age off --funding-every off --no-protect --mark 101 --index 100 --cluster @");
         tally("order buy 3600 PERP at 101 --as ALICE --cluster @");
         tally("order sell 3600 PERP at 101 --as BOB --cluster @");
         tally("money funding-terms PERP --period 1h --every 1s --cluster @");
@@ -304,7 +304,7 @@ final class AmendmentsUnderLoadTest {
         tally("cluster snapshot --dir @");
         tally("instrument amend GOLD --tick 0.25 --taker-fee 0.9 --cluster @");
         tally("instrument delist FUT --price 101 --cluster @");
-        tally("instrument add FUT --cluster @");
+        tally("instrument add FUT --uncleared --cluster @");
         assertTrue(tally("account statement --participant ALICE --last 1 --cluster @ --symbol instrument:" + futureId)
                 .contains("FUT"));
         tally("cluster snapshot --dir @");

@@ -8,6 +8,8 @@ import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.agrona.sbe.MessageDecoderFlyweight;
+import org.tallystick.admin.internal.ListingChoice;
+import org.tallystick.admin.internal.ProtectionCommands;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.trading.NameDirectory;
@@ -15,7 +17,6 @@ import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.clearing.ClearingTerms;
-import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.clearing.SettlementTerms;
@@ -176,6 +177,12 @@ public final class InstrumentMove {
                     RejectReason.STALE_PRICE.name(),
                     "The price of " + symbol + " is stale, and would count as new on another shard.");
         }
+        if (clearing.indexPrice() == OperatorCommand.ABSENT
+                && ListingChoice.neededFor(terms, true).contains(ListingChoice.INDEX)) {
+            throw new ShardException(
+                    RejectReason.NO_REFERENCE_PRICE.name(),
+                    ListingChoice.INDEX.cause() + " Give " + symbol + " an index price, and move it then.");
+        }
         if (!settlementTerms(clearing).equals(SettlementTerms.NONE) && !isFair(target)) {
             throw new ShardException(
                     RejectReason.UNSUPPORTED_RULES.name(),
@@ -222,7 +229,7 @@ public final class InstrumentMove {
             return;
         }
         long tick = original.tickSize();
-        long most = tick * Math.max(1, Contract.share(listed.anchorPrice() / tick, listed.maxJump()));
+        long most = tick * ProtectionCommands.guardTicks(listed.anchorPrice() / tick, listed.maxJump());
         if (Math.abs(price - listed.anchorPrice()) > most) {
             throw new ShardException(
                     RejectReason.PRICE_JUMP.name(),

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.tallystick.admin.Definition.Kind;
+import org.tallystick.admin.internal.ProtectionCommands;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.ListReader;
 import org.tallystick.client.RequestOutcome;
@@ -28,6 +29,7 @@ import org.tallystick.client.trading.NameDirectory.Participant;
 import org.tallystick.client.trading.NameDirectory.Role;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
@@ -136,7 +138,9 @@ public final class ShardAdmin implements AutoCloseable {
     }
 
     /**
-     * Adds an instrument without clearing, with a tick size of 0.01 and a lot size of 1, and opens continuous trading.
+     * Adds an instrument without clearing, with a tick size of 0.01 and a lot size of 1, gives it the
+     * {@linkplain PriceProtection.Settings#DEFAULTS default collar and bands}, and opens continuous trading. Needs
+     * version 3 of the rules.
      *
      * @param shard the shard's number; null lets {@link ShardRules#place} choose
      * @throws ShardException if the symbol is taken, any shard is unavailable, or a command is rejected
@@ -148,6 +152,9 @@ public final class ShardAdmin implements AutoCloseable {
                 null,
                 (session, id) ->
                         session.defineInstrument(id, symbol, "", InstrumentKind.SPOT, 2, 1, 0, 1, 1, MAX_QUANTITY));
+        OperatorCommand protection =
+                ProtectionCommands.of(PriceProtection.Settings.DEFAULTS).set("instrumentId", place.id());
+        send(place.shard(), session -> session.command(protection));
         send(place.shard(), session -> session.tradingPhase(place.id(), TradingPhase.CONTINUOUS));
         return place;
     }

@@ -174,10 +174,8 @@ class ProtectionMetricsTest {
         await(NodeCounter.CLOSE_OUTS, 1);
         assertEquals(2, exchange.count(NodeCounter.RUNS));
         await(NodeCounter.DELEVERAGINGS, 1);
-        await(NodeCounter.DERIVATIVES_UNPROTECTED, 1);
 
         send(OperatorCommand.of("IndexRequest").set("instrumentId", 101).set("price", 94));
-        await(NodeCounter.DERIVATIVES_UNPROTECTED, 0);
         assertEquals(0, exchange.count(NodeCounter.DERIVATIVES_STALE));
         send(OperatorCommand.of("PriceGuardRequest").set("instrumentId", 101).set("maxJump", "10"));
         send(mark.set("price", 9));

@@ -75,12 +75,12 @@ final class MarketChecks {
                 .map(each -> Tradable.of(each, ""))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("There is no instrument " + symbol
-                        + ". An operator adds it:\n  tally instrument add " + symbol));
+                        + ". An operator adds it:\n  tally instrument add " + symbol + " --uncleared"));
         require(
                 list(ListKind.CLEARING, ListedClearingDecoder::new)
                         .noneMatch(each -> each.instrumentId() == instrument.id()),
                 symbol
-                        + " is cleared, so a trade would move money. Name an instrument that was added without --quote.");
+                        + " is cleared, so a trade would move money. Name an instrument that was added with --uncleared.");
         require(
                 instrument.phase() == TradingPhase.CONTINUOUS,
                 symbol + " is in the phase " + instrument.phase() + ". An operator opens it:\n  tally instrument phase "

@@ -68,7 +68,7 @@ final class TradingPlan {
         for (String symbol : SYMBOLS) {
             commands.add("money asset " + symbol + "-SHARE 0");
             commands.add("instrument add " + symbol + " --base " + symbol + "-SHARE --quote USD"
-                    + " --maker-fee 0.01 --taker-fee 0.02 --protect --reference 100");
+                    + " --maker-fee 0.01 --taker-fee 0.02 --reference 100");
         }
         return commands;
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.SettlementTerms;
@@ -270,10 +271,22 @@ public final class LedgerReplica implements LedgerView, EventHandler {
         return instrument == null
                 ? null
                 : instrument.figures(
-                        (int) Math.max(ClearingTerms.ABSENT, state.makerFeesPpm.get(participantId)),
-                        (int) Math.max(ClearingTerms.ABSENT, state.takerFeesPpm.get(participantId)),
+                        ownFeePpm(participantId, true),
+                        ownFeePpm(participantId, false),
                         state.hasSafeguards,
                         state.timeNs);
+    }
+
+    /**
+     * {@return a participant's own fee rate in parts per million; {@link ClearingTerms#ABSENT} without one}
+     *
+     * @param participantId the participant's id
+     * @param isMaker       true for the maker's rate, false for the taker's
+     */
+    @InternalApi
+    public int ownFeePpm(int participantId, boolean isMaker) {
+        return (int)
+                Math.max(ClearingTerms.ABSENT, (isMaker ? state.makerFeesPpm : state.takerFeesPpm).get(participantId));
     }
 
     @Override

@@ -69,10 +69,6 @@ public enum NodeCounter {
     RUNS(88, "runs_total", "Settlement cycles of derivatives: marks, fundings and final prices."),
     CLOSE_OUTS(89, "close_outs_total", "Positions that were liquidated."),
     DELEVERAGINGS(60, "deleveragings_total", "Positions that were deleveraged, in whole or in part."),
-    DERIVATIVES_UNPROTECTED(
-            61,
-            "derivatives_unprotected",
-            "Unexpired derivatives that never had an index; under version 3 of the rules, all."),
     DERIVATIVES_STALE(62, "derivatives_stale", "Unexpired derivatives with stale prices, held ones included."),
     PRICES_HELD(63, "prices_held", "Prices that a price guard holds for confirmation."),
     MONEY_HELD(97, "money_held", "1 while a restored shard holds its money, until it is reconciled."),

@@ -24,7 +24,6 @@ final class ProtectionCounters {
     private final Consumer<Instrument> count = this::count;
     private int halted;
     private int inVolatilityAuction;
-    private int unprotected;
     private int stale;
     private int held;
     private long mostPegs;
@@ -84,7 +83,6 @@ final class ProtectionCounters {
         countInstruments(exchange);
         counters.accept(NodeCounter.INSTRUMENTS_HALTED, halted);
         counters.accept(NodeCounter.INSTRUMENTS_IN_VOLATILITY_AUCTION, inVolatilityAuction);
-        counters.accept(NodeCounter.DERIVATIVES_UNPROTECTED, unprotected);
         counters.accept(NodeCounter.DERIVATIVES_STALE, stale);
         counters.accept(NodeCounter.PRICES_HELD, held);
         use(NodeCounter.BOUND_PEGS, mostPegs, bounds.maxWorkPerStep());
@@ -113,7 +111,6 @@ final class ProtectionCounters {
     private void countInstruments(Exchange exchange) {
         halted = 0;
         inVolatilityAuction = 0;
-        unprotected = 0;
         stale = 0;
         held = 0;
         mostPegs = 0;
@@ -132,7 +129,6 @@ final class ProtectionCounters {
         mostAuctionOrders = Math.max(mostAuctionOrders, instrument.auctionOrders());
         ClearedInstrument cleared = instrument.cleared();
         if (instrument.isDerivative() && !cleared.prices().isExpired) {
-            unprotected += cleared.isProtected() ? 0 : 1;
             stale += cleared.guard().isStale() ? 1 : 0;
             held += cleared.guard().isHolding() ? 1 : 0;
         }

@@ -37,13 +37,14 @@ import org.tallystick.gateway.market.Currency;
 import org.tallystick.gateway.market.MarketRoutes;
 
 /**
- * Defines an instrument (an asset in the HTTP API), with or without clearing, and replaces a derivative's margin
- * parameters. The exchange checks that the parameters are consistent.
+ * Defines an instrument (an asset in the HTTP API), with or without clearing, protects it, and changes a
+ * derivative's margin parameters. The exchange checks that the parameters are consistent.
  */
 record DefinitionRoutes(OrderRequests requests, RequestTurns turns) {
     private static final String DEFAULT_MAX_QTY = "1000000000";
     private static final String TICKER = "ticker";
     private static final String ASSET_ID = "assetID";
+    private static final String INSTRUMENT_ID = "instrumentId";
     private static final String CLEARING = "clearing";
     private static final String TIERS = "tiers";
     private static final String FROM_VALUE = "fromValue";
@@ -54,7 +55,7 @@ record DefinitionRoutes(OrderRequests requests, RequestTurns turns) {
 
     /** The keys of the request, by the fields of the message that have another name. */
     private static final Map<String, String> KEYS = Map.of(
-            "instrumentId",
+            INSTRUMENT_ID,
             ASSET_ID,
             "symbol",
             TICKER,
@@ -73,7 +74,8 @@ record DefinitionRoutes(OrderRequests requests, RequestTurns turns) {
     void addTo(Routes routes) {
         // After a barrier, so that the id that it chooses is free.
         routes.post("/admin/asset", RouteRole.MARKET, Scope.NEW_ASSET, requests.afterBarrier(this::define));
-        routes.post("/assets/{assetID}/admin/terms", RouteRole.MONEY, Scope.ONE, requests.command(this::replaceTerms));
+        routes.post(
+                "/assets/{assetID}/admin/terms", RouteRole.MONEY, Scope.ONE, requests.inTurn(turns, this::changeTerms));
     }
 
     private CompletableFuture<?> define(Call call) {
@@ -84,7 +86,17 @@ record DefinitionRoutes(OrderRequests requests, RequestTurns turns) {
         if (ageMs != ClearingTerms.ABSENT) {
             checkLaterTerm(call, clearing, asset, PRICE_AGE, Rules.Feature.SOLVENCY);
         }
-        List<OperatorCommand> settlement = clearing == null ? List.of() : settlement(call, clearing, asset);
+        ProtectionForm protection = new ProtectionForm(fields, clearing, asset, requests.rules());
+        List<OperatorCommand> commands = new ArrayList<>(protection.commands());
+        long index = protection.index();
+        if (index != Fields.ABSENT) {
+            checkLaterTerm(call, clearing, asset, ProtectionForm.INDEX, Rules.Feature.SOLVENCY);
+        }
+        if (clearing != null) {
+            commands.addAll(settlement(call, clearing, asset));
+        }
+        // The repetition of a request from before the first currency is no new listing.
+        protection.checkChoices(requests.market().hasCurrencies() && !isTaken(asset.ticker()));
         CompletableFuture<?> defined = asset.id() > 0
                 ? apply(call, fields, 0, asset, session -> send(asset.id(), asset, session))
                 : turns.run(
@@ -102,13 +114,30 @@ record DefinitionRoutes(OrderRequests requests, RequestTurns turns) {
             later.add(id -> session ->
                     session.marginTerms(id, MarginTerms.of(asset.clearing().terms(), ageMs)));
         }
-        settlement.forEach(command -> later.add(id -> session -> session.command(command.set("instrumentId", id))));
+        commands.forEach(command -> later.add(id -> session -> session.command(command.set(INSTRUMENT_ID, id))));
+        if (index != Fields.ABSENT) {
+            later.add(id -> price("MarkRequest", id, firstMark(id, asset, index)));
+            later.add(id -> price("IndexRequest", id, index));
+        }
         for (int i = 0; i < later.size(); i++) {
-            int index = i;
+            int part = i;
             defined = defined.thenComposeAsync(
-                    now -> addTerm(call, fields, asset, index + 1, later.get(index)), call.executor());
+                    now -> addTerm(call, fields, asset, part + 1, later.get(part)), call.executor());
         }
         return describe(call, asset, defined);
+    }
+
+    /** An index needs a mark price, which starts at the index with any basis. */
+    private long firstMark(int id, Asset asset, long index) {
+        ClearedInstrument cleared = requests.market().readLedger(ledger -> ledger.instrument(id));
+        int basisPpm = cleared.settlementTerms().basisPpm();
+        return asset.tickSize()
+                * cleared.contract().anchor(index / asset.tickSize(), basisPpm == ClearingTerms.ABSENT ? 0 : basisPpm);
+    }
+
+    private static ToLongFunction<ExchangeSession> price(String message, int id, long price) {
+        return session -> session.command(
+                OperatorCommand.of(message).set(INSTRUMENT_ID, id).set("price", price));
     }
 
     /** Reads the last fields of the clearing. */
@@ -155,7 +184,7 @@ record DefinitionRoutes(OrderRequests requests, RequestTurns turns) {
                 });
     }
 
-    private CompletableFuture<?> replaceTerms(Call call) {
+    private CompletableFuture<?> changeTerms(Call call) {
         Asset asset = requests.asset(call);
         Fields fields = Fields.of(call);
         if (!asset.isDerivative()) {
@@ -164,8 +193,18 @@ record DefinitionRoutes(OrderRequests requests, RequestTurns turns) {
                     ASSET_ID,
                     asset.ticker() + " is not a derivative, so it has no margin terms");
         }
+        if (!fields.has(TIERS) && !fields.states(HOUSE_RANGE) && !fields.states(PRICE_AGE) || fields.isNull(TIERS)) {
+            fields.require(TIERS);
+        }
+        MarginTerms present = requests.market()
+                .readLedger(ledger -> ledger.instrument(asset.id()))
+                .marginTerms();
         MarginTerms terms = new MarginTerms(
-                tiers(fields, asset.currency()), number(fields, HOUSE_RANGE, ClearingTerms.ABSENT), priceAge(fields));
+                fields.has(TIERS) ? tiers(fields, asset.currency()) : present.tiers(),
+                fields.states(HOUSE_RANGE)
+                        ? number(fields, HOUSE_RANGE, ClearingTerms.ABSENT)
+                        : present.houseRangePpm(),
+                fields.states(PRICE_AGE) ? priceAge(fields) : present.maxPriceAgeMs());
         return describe(call, asset, apply(call, fields, 0, asset, session -> session.marginTerms(asset.id(), terms)));
     }
 

@@ -102,6 +102,20 @@ final class Fields {
         return value(name) != null;
     }
 
+    /** {@return whether the request has null for a field, which switches a setting off} */
+    boolean isNull(String name) {
+        boolean isNull = !has(name) && values.has(name);
+        if (isNull) {
+            means(name, "null");
+        }
+        return isNull;
+    }
+
+    /** {@return whether the request has a value or null for a field} */
+    boolean states(String name) {
+        return has(name) || isNull(name);
+    }
+
     void require(String name) {
         if (!has(name)) {
             throw refusal("MISSING_FIELD", name, "is missing");

@@ -7,6 +7,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.tallystick.admin.internal.ListingChoice;
+import org.tallystick.admin.internal.ProtectionCommands;
+import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.EngineTime;
@@ -36,6 +39,9 @@ import org.tallystick.gateway.market.MarketState;
 final class OperatorForm {
     private static final String ROLES = "roles";
     private static final String CLOCK_RESET = "ClockResetRequest";
+    private static final String MARK = "MarkRequest";
+    private static final String PROTECTION = "ProtectionRequest";
+    private static final String FEE_RATES = "FeeRatesRequest";
 
     final Fields fields;
     final OperatorCommand command;
@@ -75,11 +81,59 @@ final class OperatorForm {
                 fields.require(name);
             }
         }
+        keepSettings(ProtectionCommands.settingsOf(definition));
+        if (computesMark(definition, call)) {
+            requireIndex();
+        }
         List<RouteRole> roles = CommandApi.roles(definition);
         if (roles.contains(RouteRole.TRADE) && roles.contains(RouteRole.MONEY)) {
             owners.requireOwnOrReach(fields.name("account"), RouteRole.MONEY);
         } else if (roles.contains(RouteRole.TRADE)) {
             owners.requireOwnOrReach(definition.first(FieldKind.PARTICIPANT) == null ? null : "participant");
+        }
+    }
+
+    /** {@return whether the form completes a command with the present settings} */
+    static boolean keepsSettings(CommandDefinition definition) {
+        return Set.of(PROTECTION, FEE_RATES).contains(definition.message().name());
+    }
+
+    /** {@return whether a request asks the exchange to compute a mark price, which needs the present index} */
+    static boolean computesMark(CommandDefinition definition, Call call) {
+        return MARK.equals(definition.message().name()) && !Fields.of(call).has("price");
+    }
+
+    /** The exchange removes a setting that a command leaves out, but a request removes one only with null. */
+    private void keepSettings(List<CommandParameter> settings) {
+        List<CommandParameter> leftOut =
+                settings.stream().filter(each -> !fields.states(each.http())).toList();
+        if (!settings.isEmpty() && leftOut.equals(settings)) {
+            throw fields.refusal(
+                    "MISSING_FIELD", settings.get(0).http(), "is missing. State a setting, or null to remove it");
+        }
+        if (keepsSettings(command.definition())) {
+            leftOut.forEach(setting -> command.set(setting, present(setting)));
+        }
+    }
+
+    private long present(CommandParameter setting) {
+        if (PROTECTION.equals(command.definition().message().name())) {
+            OperatorCommand present = ProtectionCommands.of(market.protection(asset));
+            return present.number(present.definition().parameter(setting.wire().name()));
+        }
+        boolean isMaker = "makerFeePpm".equals(setting.wire().name());
+        return ProtectionCommands.widened(
+                market.readLedger(ledger -> ledger.ownFeePpm(owners.named().id(), isMaker)));
+    }
+
+    private void requireIndex() {
+        ClearedInstrument cleared = market.readLedger(ledger -> ledger.instrument(asset.id()));
+        if (cleared != null && cleared.isUnprotected()) {
+            throw new ApiException(
+                    ApiException.statusOf(RejectReason.NO_REFERENCE_PRICE),
+                    RejectReason.NO_REFERENCE_PRICE.name(),
+                    ListingChoice.INDEX.cause() + " Give price, or first send an index price.",
+                    "price");
         }
     }
 
@@ -145,7 +199,7 @@ final class OperatorForm {
             case ACCOUNT -> readName(parameter, owners.account(parameter.http()));
             case SESSION -> readName(parameter, owners.session(parameter.http()));
             case PRICE, QUANTITY -> readAmount(parameter);
-            default -> readPlain(parameter, text);
+            default -> understood.put(parameter.http(), setPlain(command, parameter, fields));
         }
         // Older rules would call the word invalid.
         if ("limitKind".equals(parameter.wire().name())
@@ -205,7 +259,9 @@ final class OperatorForm {
         understood.put(parameter.http(), currency.amount(units)).put(CommandApi.CURRENCY, currency.symbol());
     }
 
-    private void readPlain(CommandParameter parameter, String text) {
+    /** Sets a parameter that needs no look-up from its field, and returns the value as it was understood. */
+    static String setPlain(OperatorCommand command, CommandParameter parameter, Fields fields) {
+        String text = fields.text(parameter.http());
         boolean isTime = parameter.kind() == FieldKind.TIME;
         String plain = switch (parameter.kind()) {
             case TIME -> EngineTime.text(ApiText.timeNs(parameter.http(), text));
@@ -214,7 +270,7 @@ final class OperatorForm {
         };
         try {
             command.set(parameter, plain);
-            understood.put(parameter.http(), isTime ? plain : command.text(parameter));
+            return isTime ? plain : command.text(parameter);
         } catch (IllegalArgumentException e) {
             boolean isWord = parameter.kind() == FieldKind.ENUM;
             String code = parameter.kind() == FieldKind.TEXT ? "BAD_TEXT" : "BAD_VALUE";

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Numeric;
 import org.tallystick.archive.table.ExportTable;
@@ -28,6 +29,7 @@ import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.ApiText;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.CommandApi;
+import org.tallystick.gateway.http.RequestTurns;
 import org.tallystick.gateway.http.Route;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
@@ -39,23 +41,14 @@ import org.tallystick.gateway.market.OwnTransaction;
  * A route for each operator command of the data dictionary, one that halts an instrument, and one that loads a
  * calendar.
  */
-record OperatorRoutes(OrderRequests requests) {
+record OperatorRoutes(OrderRequests requests, RequestTurns turns) {
     /** Like cancels, these pass whatever the caller's limit of requests says. */
     private static final Set<String> STOP_TRADING = Set.of("BlockRequest", "KillRequest", "FreezeRequest");
 
     void addTo(Routes routes) {
         for (CommandDefinition command : CommandApi.commands()) {
-            boolean isUncross = command.message().templateId() == UncrossRequestEncoder.TEMPLATE_ID;
-            Route route = routes.post(
-                    command.http(),
-                    CommandApi.roles(command),
-                    CommandApi.scope(command),
-                    CommandApi.isChange(command)
-                            ? requests.afterBarrier(call -> change(call, command))
-                            : requests.command(call -> {
-                                OperatorForm form = new OperatorForm(requests.market(), call, command, Map.of());
-                                return isUncross ? uncross(call, form) : apply(call, form);
-                            }));
+            Route route =
+                    routes.post(command.http(), CommandApi.roles(command), CommandApi.scope(command), action(command));
             if (STOP_TRADING.contains(command.message().name())) {
                 route.cancels();
             }
@@ -68,6 +61,22 @@ record OperatorRoutes(OrderRequests requests) {
                 requests.command(call ->
                         apply(call, new OperatorForm(requests.market(), call, phase, Map.of("phase", "HALTED")))));
         routes.post("/admin/calendar", RouteRole.MARKET, Scope.ALL, this::loadCalendar);
+    }
+
+    private Route.Action action(CommandDefinition command) {
+        if (CommandApi.isChange(command)) {
+            return requests.afterBarrier(call -> change(call, command));
+        }
+        boolean isUncross = command.message().templateId() == UncrossRequestEncoder.TEMPLATE_ID;
+        Function<Call, CompletableFuture<?>> send = call -> {
+            OperatorForm form = new OperatorForm(requests.market(), call, command, Map.of());
+            return isUncross ? uncross(call, form) : apply(call, form);
+        };
+        if (OperatorForm.keepsSettings(command)) {
+            return requests.inTurn(turns, send);
+        }
+        return call -> (OperatorForm.computesMark(command, call) ? requests.afterBarrier(send) : requests.command(send))
+                .answer(call);
     }
 
     private CompletableFuture<PendingCommand.Receipt> send(Call call, OperatorForm form, PendingCommand.Kind kind) {

@@ -40,7 +40,7 @@ public record OrderRequests(CommandLink link, CommandTrail trail, MarketState ma
         new LookupRoutes(this).addTo(routes);
         new AlertRoutes(this).addTo(routes);
         new ControlRoutes(this).addTo(routes);
-        new OperatorRoutes(this).addTo(routes);
+        new OperatorRoutes(this, new RequestTurns()).addTo(routes);
         new MassRoutes(this).addTo(routes);
         new LimitRoutes(this).addTo(routes);
         new MmpRoute(this).addTo(routes);
@@ -66,6 +66,12 @@ public record OrderRequests(CommandLink link, CommandTrail trail, MarketState ma
     /** For a command that must not act on a name or a role that has just changed. */
     Route.Action afterBarrier(Function<Call, CompletableFuture<?>> action) {
         return call -> link.catchUp().thenComposeAsync(now -> action.apply(call), call.executor());
+    }
+
+    /** For a command that sends the present settings back with its changes, and so must see those of earlier requests. */
+    Route.Action inTurn(RequestTurns turns, Function<Call, CompletableFuture<?>> action) {
+        return call ->
+                turns.run(call, () -> link.catchUp().thenComposeAsync(now -> action.apply(call), call.executor()));
     }
 
     /** Sends an operator's command, and completes when the market shows its effect. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.tallystick.admin.internal.ProtectionCommands;
 import org.tallystick.codecs.entry.AssetDefinitionEncoder;
 import org.tallystick.codecs.entry.CapacityRequestEncoder;
 import org.tallystick.codecs.entry.ClockResetRequestEncoder;
@@ -109,6 +110,7 @@ public final class CommandApi {
                                                 ? "CURRENCY"
                                                 : parameter.kind().name())
                                 .put("optional", parameter.isOptional())
+                                .put("removable", isSetting(command, parameter))
                                 .put(DESCRIPTION, parameter.description())
                                 .putPOJO("words", parameter.words()));
             }
@@ -174,7 +176,11 @@ public final class CommandApi {
         ObjectNode properties = schema.putObject("properties");
         for (CommandParameter parameter : command.parameters()) {
             if (!command.http().contains('{' + parameter.http() + '}')) {
-                properties.set(parameter.http(), value(parameter).put(DESCRIPTION, parameter.description()));
+                properties.set(
+                        parameter.http(),
+                        isSetting(command, parameter)
+                                ? setting(parameter)
+                                : value(parameter).put(DESCRIPTION, parameter.description()));
                 if (namesPool(command, parameter)) {
                     properties.putObject(CURRENCY).put(TYPE, STRING).put(DESCRIPTION, "In place of assetID");
                 } else if (isOwnAccount(command, parameter)) {
@@ -189,6 +195,18 @@ public final class CommandApi {
         }
         properties.putObject("requestID").put(REF, SCHEMAS + "Id");
         return schema;
+    }
+
+    private static boolean isSetting(CommandDefinition command, CommandParameter parameter) {
+        return ProtectionCommands.settingsOf(command).contains(parameter);
+    }
+
+    /** The schemas describe the wire, where a default takes the place of what is left out. */
+    private static ObjectNode setting(CommandParameter parameter) {
+        ObjectNode schema = ApiJson.object();
+        schema.putArray("anyOf").add(value(parameter)).addObject().put(TYPE, "null");
+        return schema.put(
+                DESCRIPTION, parameter.description().replace("; default:", "; for null:") + ". Only null removes it");
     }
 
     private static ObjectNode value(CommandParameter parameter) {

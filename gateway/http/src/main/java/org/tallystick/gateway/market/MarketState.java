@@ -1,5 +1,6 @@
 package org.tallystick.gateway.market;
 
+import org.tallystick.client.protection.Protection;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,6 +27,7 @@ import org.tallystick.client.clearing.LedgerReplica;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.protection.Owner;
+import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.internal.Doorbell;
 import org.tallystick.codecs.types.Side;
@@ -304,6 +306,16 @@ public final class MarketState {
 
     public synchronized Currency currency(int id) {
         return model.money.byId.get(id);
+    }
+
+    public synchronized boolean hasCurrencies() {
+        return !model.money.byId.isEmpty();
+    }
+
+    /** {@return the settings of an asset's collar and bands} */
+    public synchronized PriceProtection.Settings protection(Asset asset) {
+        Protection state = model.listed(asset).protection.state();
+        return state == null ? PriceProtection.Settings.NONE : state.settings();
     }
 
     /** Reads the ledger of one moment. The market waits meanwhile. */

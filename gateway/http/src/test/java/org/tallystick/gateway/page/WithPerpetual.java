@@ -1,5 +1,6 @@
 package org.tallystick.gateway.page;
 
+import org.tallystick.gateway.Listings;
 import org.junit.jupiter.api.BeforeEach;
 
 /** Each test has a trader of its own with 100.00 of a currency of its own, and a perpetual whose mark is 10.00. */
@@ -27,8 +28,8 @@ abstract class WithPerpetual extends InBrowser {
     void list(String symbol, String terms) {
         floor.command(
                 "/admin/asset",
-                "{'ticker':'%s','tickSize':'0.01','lotSize':'1','clearing':{'currency':'%s','makerFeePpm':1000,'takerFeePpm':2500,%s}}"
-                        .formatted(symbol, currency, terms));
+                "{'ticker':'%s','tickSize':'0.01','lotSize':'1',%s}"
+                        .formatted(symbol, Listings.cleared("'currency':'%s','makerFeePpm':1000,'takerFeePpm':2500,%s".formatted(currency, terms))));
         floor.command("/assets/" + symbol + "/admin/phase", "{'phase':'continuous'}");
     }
 

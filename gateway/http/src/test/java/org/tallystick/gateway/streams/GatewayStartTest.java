@@ -158,7 +158,7 @@ final class GatewayStartTest {
         operator.post("/admin/currency", "{'symbol':'USD','decimals':0}").ok();
         operator.post(
                         "/admin/asset",
-                        "{'ticker':'P','tickSize':1,'lotSize':1,'clearing':{'kind':'perpetual','currency':'USD','takerFeePpm':20000,'tiers':[%s]}}"
+                        "{'ticker':'P','tickSize':1,'lotSize':1,'clearing':{'kind':'perpetual','currency':'USD','takerFeePpm':20000,'maxPriceAgeMs':null,'fundingIntervalMs':null,'tiers':[%s]}}"
                                 .formatted(MoneyFixture.TIER))
                 .ok();
         operator.post("/assets/P/admin/phase", "{'phase':'continuous'}").ok();

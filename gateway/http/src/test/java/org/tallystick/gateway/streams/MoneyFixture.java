@@ -1,5 +1,6 @@
 package org.tallystick.gateway.streams;
 
+import org.tallystick.gateway.Listings;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,8 +74,8 @@ class MoneyFixture {
     WebClient.Answer defineAsset(String tick, String terms) {
         return operator.post(
                 "/admin/asset",
-                "{'ticker':'%s','tickSize':'%s','lotSize':1,'clearing':{'currency':'%s',%s}}"
-                        .formatted(ticker, tick, usd, terms));
+                "{'ticker':'%s','tickSize':'%s','lotSize':1,%s}"
+                        .formatted(ticker, tick, Listings.cleared("'currency':'" + usd + "'," + terms)));
     }
 
     WebClient.Answer command(String command, String body) {
