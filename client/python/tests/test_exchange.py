@@ -6,7 +6,7 @@ from decimal import Decimal
 import httpx
 import pytest
 from conftest import PATIENCE, free_port, tally, wait_until
-from tallystick import Backtest, BacktestFailed, Client, HistoryLost, Live, Refused, Tier
+from tallystick import NULL, Backtest, BacktestFailed, Client, HistoryLost, Live, Refused, Tier
 
 INSTRUMENTS = """\
 symbol,kind,price_decimals,tick_size,qty_decimals,lot_size,quote_asset,base_asset,maker_fee_ppm,taker_fee_ppm,initial_ppm,maintenance_ppm
@@ -317,7 +317,7 @@ def test_guards_a_derivative_and_reports_a_liquidation(me, operator):
 
 def test_stays_with_an_instrument_through_a_rename_and_never_takes_its_successor(me, operator):
     def list_old():
-        operator.post("/admin/asset", ticker="OLD", tick_size="0.01", lot_size=1)
+        operator.post("/admin/asset", ticker="OLD", tick_size="0.01", lot_size=1, clearing=NULL, protection=NULL)
         operator.post("/assets/OLD/admin/phase", phase="continuous")
 
     def trade(ticker, price):

@@ -172,7 +172,7 @@ class ThroughGatewayTest {
     @Test
     void shouldRunAnAuctionAndShowItsTradesToEverybody() {
         String said = inShell(
-                "instrument add ABC --phase pre-open",
+                "instrument add ABC --uncleared --phase pre-open",
                 "order sell 900 ABC at 10 --as DI",
                 "order buy 5 ABC at 10 --as CY",
                 "instrument phase ABC continuous --uncross",

@@ -53,8 +53,8 @@ final class TwoShardsTest {
         cluster("genesis --max-instruments 500").says("shard 1:", "now has these limits");
         seat.type("participant add ALICE", "participant add BOB", "money asset USD 2")
                 .says("shard 1: added BOB");
-        seat.type("instrument add ABC").says("on shard 0, which has the fewest");
-        seat.type("instrument add XYZ").says("on shard 1");
+        seat.type("instrument add ABC --uncleared").says("on shard 0, which has the fewest");
+        seat.type("instrument add XYZ --uncleared").says("on shard 1");
     }
 
     @AfterAll
@@ -259,7 +259,7 @@ final class TwoShardsTest {
         Typed list = seat.type("instrument list --json");
         assertEquals("[1]", list.says("ABC").json().get("shardsAway").toString());
         assertTrue(list.err().contains("shard 1 is unavailable"), list::err);
-        seat.type("instrument add NEW").fails(FAILED, "cannot be asked");
+        seat.type("instrument add NEW --uncleared").fails(FAILED, "cannot be asked");
         seat.type("money send USD ALICE 4 --shard 0 --to-shard 1").fails(FAILED, "Nothing was sent");
         seat.type("money send USD ALICE 4 --shard 0 --to-shard 1 --no-wait").says("in flight");
         seat.type("participant add DI").fails(FAILED, "NOT done on shard 1");
@@ -276,7 +276,7 @@ final class TwoShardsTest {
     void shouldAddAShardAndDefineOnItWhatTheOthersHave() {
         cluster("start --shards 3 --no-feed").says("shard 2:");
         String at = " --timeout 60 --cluster " + dir;
-        Typed.alone("instrument add NEW --shard 2" + at).done();
+        Typed.alone("instrument add NEW --uncleared --shard 2" + at).done();
         for (JsonNode each :
                 Typed.alone("shards check --json" + at).fails(FAILED).json().get("differences")) {
             Typed.alone(each.get("mend").textValue().replaceFirst("^tally ", "") + at)

@@ -26,6 +26,8 @@ import org.tallystick.testing.WebClient;
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class DemoCrowdTest {
+    private static final String UNCLEARED = ",'clearing':null,'protection':null";
+
     private EmbeddedExchange exchange;
     private DemoCrowd crowd;
     private Gateway gateway;
@@ -50,7 +52,7 @@ final class DemoCrowdTest {
 
     @Test
     void shouldLeaveNewInstrumentsToNewCustomers() {
-        list("NEW", "");
+        list("NEW", UNCLEARED);
         list("CLEARED", ",'assetID':500,'clearing':{'kind':'SPOT','currency':'USD','baseCurrency':'ETH'}");
         change("/admin/participant", "{'participant':'CAROL'}");
         change("/admin/account", "{'participant':'CAROL','account':'main'}");
@@ -83,7 +85,7 @@ final class DemoCrowdTest {
                 "{'price':" + operator.get("/assets/ETH-PERP").text("mark") + "}");
         for (String ticker : List.of("AUCT", "ETH-USD")) {
             change("/assets/" + ticker + "/admin/delist", "{}");
-            list(ticker, "");
+            list(ticker, UNCLEARED);
         }
         awaitTrade("GOLD");
     }

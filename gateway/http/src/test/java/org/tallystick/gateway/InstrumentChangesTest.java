@@ -24,7 +24,7 @@ import org.tallystick.testing.WebClient;
 @Tag("slow")
 class InstrumentChangesTest {
     private static final String FUTURE =
-            ",'clearing':{'kind':'future','currency':'USD','takerFeePpm':10000,'tiers':[{'fromValue':0,'initialPpm':100000,'maintenancePpm':50000}]}";
+            Listings.cleared("'kind':'future','currency':'USD','takerFeePpm':10000,'tiers':[{'fromValue':0,'initialPpm':100000,'maintenancePpm':50000}]");
 
     private final GatewayFixture fixture = new GatewayFixture();
     private final Gateway gateway = fixture.start();
@@ -37,9 +37,9 @@ class InstrumentChangesTest {
         fixture.close();
     }
 
-    private String list(String ticker, String tick, String more) {
+    private String list(String ticker, String tick, String terms) {
         String id = operator.post(
-                        "/admin/asset", "{'ticker':'" + ticker + "','tickSize':'" + tick + "','lotSize':1" + more + "}")
+                        "/admin/asset", "{'ticker':'" + ticker + "','tickSize':'" + tick + "','lotSize':1," + terms + "}")
                 .text("assetID");
         admin(ticker, "phase", "{'phase':'continuous'}").ok();
         return id;
@@ -56,7 +56,7 @@ class InstrumentChangesTest {
 
     @Test
     void shouldTellSubscribersAndNeverSwitchThemToASuccessor() {
-        String id = list("OLD", "0.01", "");
+        String id = list("OLD", "0.01", Listings.UNCLEARED);
         order(alice, "OLD", "buy", "1.01").ok();
         final String kept = order(alice, "OLD", "buy", "1.05").text("orderID");
         try (SocketClient socket = new SocketClient(alice)) {
@@ -74,7 +74,7 @@ class InstrumentChangesTest {
             JsonNode seq =
                     socket.await("type=error code=RENAMED asset=OLD ticker=NEW").get("seq");
             assertEquals("NEW", alice.get("/orders/" + kept).text("ticker"));
-            String successor = list("OLD", "1", "");
+            String successor = list("OLD", "1", Listings.UNCLEARED);
             socket.send(book.formatted("OLD", seq));
             socket.await("type=snapshot gap=REDEFINED assetID=" + successor);
             socket.send(book.formatted("NEW", seq));
@@ -92,7 +92,7 @@ class InstrumentChangesTest {
 
     @Test
     void shouldNotTakeAFormerTickerForAnId() {
-        list("1", "1", "");
+        list("1", "1", Listings.UNCLEARED);
         admin("1", "delist", "").ok();
         assertEquals(
                 "404 UNKNOWN_INSTRUMENT assetID", order(alice, "1", "buy", "1").error());
@@ -123,7 +123,7 @@ class InstrumentChangesTest {
                 lister.post("/assets/FUT/admin/delist", "{'price':101}").error());
         admin("FUT", "delist", "{'price':101}").ok();
         assertEquals(0, alice.get("/positions").ok().get("positions").size());
-        list("FUT", "0.001", "");
+        list("FUT", "0.001", Listings.UNCLEARED);
         trade("FUT", "7");
 
         assertEquals("7.000", column(alice.get("/assets/FUT/data/trades").ok().get("trades"), "price"));

@@ -400,7 +400,7 @@ class ShardedApiTest {
         assertEquals("5", column(operator.get("/balances").ok().get("balances"), SHARD));
         assertEquals("5 7.00", history(operator, "/statement").text("entries/0/shard", "entries/0/amount"));
 
-        String asset = "{'ticker':'NEW','tickSize':1,'lotSize':1,'requestID':'new'}";
+        String asset = "{'ticker':'NEW','tickSize':1,'lotSize':1,'clearing':null,'requestID':'new'}";
         assertEquals(
                 "400 MISSING_FIELD shard", operator.post("/admin/asset", asset).error());
         String id = operator.post("/admin/asset?shard=5", asset).text("assetID");

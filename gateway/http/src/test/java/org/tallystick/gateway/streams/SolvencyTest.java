@@ -107,7 +107,8 @@ final class SolvencyTest extends MoneyFixture {
                 "403 MISSING_ROLE",
                 ann.post(asset + "/admin/" + CONFIRM, "{'price':60}").error());
         admin(CONFIRM, "{'price':61}");
-        admin("priceGuard", "{}");
+        assertEquals("400 MISSING_FIELD maxJump", command("priceGuard", "{}").error());
+        admin("priceGuard", "{'maxJump':null}");
         assertEquals("false false 61 - - - 62 INDEX", listed(guard));
     }
 
@@ -142,7 +143,7 @@ final class SolvencyTest extends MoneyFixture {
         assertEquals(
                 "400 BAD_TIERS tiers 500.00", refusal(command(TERMS, higher.replace("]", "," + TIER + "]")), BOUND));
         assertEquals(
-                "400 MISSING_FIELD tiers", command(TERMS, "{'maxPriceAgeMs':1}").error());
+                "400 MISSING_FIELD tiers", command(TERMS, "{}").error());
         assertEquals(
                 "400 UNSUPPORTED assetID",
                 operator.post("/assets/ABC/admin/terms", higher).error());
@@ -152,7 +153,7 @@ final class SolvencyTest extends MoneyFixture {
         assertEquals("100.00", positions(ann, "initialMargin"));
 
         assertEquals(
-                "TERMS 500.00  3600000",
+                "TERMS 500.00 20000 3600000",
                 command(TERMS, higher)
                         .text(
                                 "markKind",
@@ -161,6 +162,62 @@ final class SolvencyTest extends MoneyFixture {
                                 "clearing/maxPriceAgeMs"));
         assertEquals("150.00", positions(ann, "initialMargin"));
         assertEquals("20.00", ann.post(asset + PREVIEW, limit(BUY, 1, 100)).text(MARGIN));
+
+        assertEquals(
+                "500.00  3600000",
+                command(TERMS, "{'houseRangePpm':null}")
+                        .text("clearing/tiers/1/fromValue", "clearing/houseRangePpm", "clearing/maxPriceAgeMs"));
+    }
+
+    @Test
+    void shouldProtectANewDerivativeAndAskForWhatHasNoDefault() {
+        String start = "{'ticker':'%s','tickSize':2,'lotSize':1".formatted(ticker);
+        String body = start + ",%s'clearing':{'kind':'perpetual','currency':'" + usd + "','tiers':[" + TIER + "]%s}}";
+        String stated = ",'maxPriceAgeMs':null,'fundingIntervalMs':null,'markIntervalMs':60000";
+        String complete = stated + ",'index':100";
+        Map.of(
+                        start + "}", "MISSING_FIELD clearing",
+                        body.formatted("", ""), "MISSING_FIELD clearing.maxPriceAgeMs",
+                        body.formatted("", ",'maxPriceAgeMs':null"), "MISSING_FIELD clearing.fundingIntervalMs",
+                        body.formatted("", stated), "MISSING_FIELD clearing.index",
+                        body.formatted("", stated + ",'index':101"), "PRICE_OFF_TICK clearing.index",
+                        body.formatted("", complete + ",'maxJump':0"), "BAD_VALUE clearing.maxJump",
+                        body.formatted("'protection':{'collar':101},", complete), "BAD_VALUE protection.collar",
+                        body.formatted("'protection':{'colar':1},", complete), "UNKNOWN_FIELD protection.colar")
+                .forEach((request, error) -> assertEquals(
+                        "400 " + error, operator.post("/admin/asset", request).error(), request));
+        assertEquals(404, anybody.get(asset).status());
+
+        WebClient.Answer added = operator.post("/admin/asset", body.formatted("'protection':{'staticBand':null},", complete));
+
+        assertEquals(
+                "CLOSED 20 5  10 100 100",
+                added.text("phase", "protection/collar", "protection/dynamicBand", "protection/staticBand", "maxJump", "mark", INDEX));
+    }
+
+    @Test
+    void shouldKeepTheSettingsThatARequestLeavesOut() {
+        openDerivative(FUTURE + ",'makerFeePpm':9000,'takerFeePpm':9000", 1_000);
+        admin("protection", "{'collar':20,'dynamicBand':5,'staticBand':10}");
+        admin("protection", "{'collar':30,'staticBand':null}");
+        assertEquals("400 MISSING_FIELD collar", command("protection", "{}").error());
+        assertEquals(
+                "30 5 ",
+                anybody.get(asset).text("protection/collar", "protection/dynamicBand", "protection/staticBand"));
+
+        String rates = "{'participant':'" + annName + "',%s}";
+        operator.post("/admin/feeRates", rates.formatted("'takerFeePpm':1000")).ok();
+        operator.post("/admin/feeRates", rates.formatted("'makerFeePpm':0")).ok();
+        annBuys(1, 100).ok();
+        assertEquals("0.10", positions(ann, "fees"));
+    }
+
+    @Test
+    void shouldComputeAMarkOnlyWithAnIndex() {
+        openDerivative(FUTURE, 1_000);
+        assertEquals("409 NO_REFERENCE_PRICE price", command("mark", "{}").error());
+        admin(INDEX, "{'price':100}");
+        admin("mark", "{}");
     }
 
     @Test
