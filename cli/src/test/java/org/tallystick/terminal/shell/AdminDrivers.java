@@ -137,7 +137,8 @@ final class AdminDrivers implements AutoCloseable {
 
     String addInstrument(Driver driver, String symbol, Integer shard) {
         return switch (driver) {
-            case TERMINAL -> typed("instrument add " + symbol + " --uncleared" + (shard == null ? "" : " --shard " + shard));
+            case TERMINAL ->
+                typed("instrument add " + symbol + " --uncleared" + (shard == null ? "" : " --shard " + shard));
             case HTTP -> posted("/admin/asset?shard=" + Objects.toString(shard, "auto"), instrument(symbol, UNCLEARED));
             case JAVA -> called(() -> admin.addInstrument(symbol, shard));
         };

@@ -62,7 +62,9 @@ final class ChangeCommandsTest {
 
     @Test
     void shouldAmendRenameAndRelist() {
-        int id = type("instrument add ABC --uncleared --shard 0").get("instrumentId").asInt();
+        int id = type("instrument add ABC --uncleared --shard 0")
+                .get("instrumentId")
+                .asInt();
         type("instrument add XYZ --uncleared --shard 1");
         typed("instrument amend ABC --tick 0.05 --name Letters").says("tick 0.05 (was 0.01)", "description Letters");
         typed("instrument amend ABC --tick 0.001").fails(ExitCodes.WRONG_USAGE, "2 decimals");

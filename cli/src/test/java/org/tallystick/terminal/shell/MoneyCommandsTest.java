@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PipedInputStream;
@@ -15,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -87,7 +87,9 @@ final class MoneyCommandsTest {
     }
 
     private static void addPerpetual(String symbol) {
-        seat.type("instrument add " + symbol + " --perpetual --quote EUR --tick 0.5 --margin 10/5 --max-price-age off --funding-every off --no-protect --mark 100")
+        seat.type(
+                        "instrument add " + symbol
+                                + " --perpetual --quote EUR --tick 0.5 --margin 10/5 --max-price-age off --funding-every off --no-protect --mark 100")
                 .done();
     }
 
@@ -175,7 +177,8 @@ final class MoneyCommandsTest {
         addPerpetual("ORE");
         seat.type("money funding-terms ORE --every 1h").done();
         assertEquals(List.of("collar, bands", "price guard", "index", "maximum price age"), addMissing("ORE"));
-        seat.type("money funding-terms ORE --every off", "instrument protect ORE --collar off").done();
+        seat.type("money funding-terms ORE --every off", "instrument protect ORE --collar off")
+                .done();
         assertEquals(List.of("collar", "funding interval"), addMissing("ORE"));
         seat.type("instrument protect ORE --dynamic-band off --static-band off").done();
         assertEquals(List.of("bands"), addMissing("ORE"));
@@ -185,11 +188,13 @@ final class MoneyCommandsTest {
     /** Runs the commands that add what an instrument lacks, and returns what that was. */
     private static List<String> addMissing(String symbol) {
         List<String> lacks = new ArrayList<>();
-        for (JsonNode row : seat.type("instrument protections --missing --json").json().get("missing")) {
+        for (JsonNode row :
+                seat.type("instrument protections --missing --json").json().get("missing")) {
             if (symbol.equals(row.get("symbol").asText())) {
                 lacks.add(row.get("lacks").asText());
                 String command = row.get("command").asText().replaceFirst("^tally ", "");
-                seat.type(command.replace(" PRICE", " 100").replace(" INTERVAL", " 1h")).done();
+                seat.type(command.replace(" PRICE", " 100").replace(" INTERVAL", " 1h"))
+                        .done();
             }
         }
         return lacks;
@@ -386,7 +391,8 @@ final class MoneyCommandsTest {
 
     @Test
     void shouldNotTakeThousandsForDecimals() throws IOException {
-        seat.type("instrument add PERP --perpetual --quote EUR --tick 0.1 --margin 10/5 --max-price-age off --funding-every off --no-protect --mark 64000")
+        seat.type(
+                        "instrument add PERP --perpetual --quote EUR --tick 0.1 --margin 10/5 --max-price-age off --funding-every off --no-protect --mark 64000")
                 .done();
         Path file = files.resolve("prices.csv");
         String feed = "money feed --set mark --symbol PERP " + file;
@@ -405,7 +411,8 @@ final class MoneyCommandsTest {
 
     @Test
     void shouldTakeTheReadingNearTheMark() throws IOException {
-        seat.type("instrument add FX --future --quote EUR --tick 0.001 --lot 1000 --margin 10/5 --max-price-age off --no-protect")
+        seat.type(
+                        "instrument add FX --future --quote EUR --tick 0.001 --lot 1000 --margin 10/5 --max-price-age off --no-protect")
                 .done();
         Path file = Files.writeString(files.resolve("prices.csv"), "FX;1.085");
         String feed = "money feed --set mark " + file;
@@ -422,7 +429,8 @@ final class MoneyCommandsTest {
 
     @Test
     void shouldFeedDecimalCommasBelowTitles() throws IOException {
-        seat.type("instrument add RYE --perpetual --quote EUR --tick 0.1 --margin 10/5 --max-price-age off --funding-every off --no-protect --mark 64000")
+        seat.type(
+                        "instrument add RYE --perpetual --quote EUR --tick 0.1 --margin 10/5 --max-price-age off --funding-every off --no-protect --mark 64000")
                 .done();
         Path file = files.resolve("prices.csv");
         String feed = "money feed --set mark --symbol RYE " + file;
@@ -530,7 +538,8 @@ final class MoneyCommandsTest {
 
     @Test
     void shouldTakeSettlementTermsAsTheyAreTyped() {
-        String add = "instrument add OAT --perpetual --quote EUR --margin 10/5 --max-price-age off --index 100 --mark 101 ";
+        String add =
+                "instrument add OAT --perpetual --quote EUR --margin 10/5 --max-price-age off --index 100 --mark 101 ";
         assertRefused(add + "--house-range 2 --liquidation-fee 2.5", "BAD_VALUE", "2");
         assertRefused(add + "--funding-period 0", "BAD_VALUE", "1s");
         seat.type(add + "--funding-every 8").fails(USAGE, "its unit");
@@ -549,7 +558,8 @@ final class MoneyCommandsTest {
     void shouldSuggestTheBasisOfAFutureThatIsQuotedOutsideItsBand() {
         assertEquals(
                 "98.00",
-                seat.type("instrument add HAY --future --quote EUR --margin 10/5 --max-price-age off --no-protect --index 100 --basis -2% --json")
+                seat.type(
+                                "instrument add HAY --future --quote EUR --margin 10/5 --max-price-age off --no-protect --index 100 --basis -2% --json")
                         .text("/clearing/mark"));
         seat.type("buy 1 HAY at 102.9 --as MAKER", "sell 1 HAY at 103.1 --as MAKER", "money basis HAY -3%")
                 .says("-3%");

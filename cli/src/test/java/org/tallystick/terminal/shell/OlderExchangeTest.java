@@ -80,7 +80,8 @@ final class OlderExchangeTest {
     void shouldRefuseATaggedTermUnderTheSecondRulesAndGoOn() {
         try (Seat seat = new Seat(dir)) {
             begin(seat, 2);
-            seat.type("instrument add ABC --no-protect", "participant add ALICE").done();
+            seat.type("instrument add ABC --no-protect", "participant add ALICE")
+                    .done();
             seat.type("buy 10 ABC at 10 algo-id 7").fails(1, "needs version 3");
             seat.type("participant remove-session ALICE --idle").fails(1, "needs version 3");
             seat.type("keys register " + ClientKey.generate().publicKey().hex() + " --participant ALICE --roles read")
@@ -88,7 +89,8 @@ final class OlderExchangeTest {
             seat.type("buy 10 ABC at 10").says("order 1");
             seat.type("instrument add NEW").fails(1, "needs version 3");
             seat.type("instrument halt ABC").fails(1, "needs version 3");
-            seat.type("instrument add NEW --future --quote USD --margin 10/5 --no-protect").fails(1, "needs version 3");
+            seat.type("instrument add NEW --future --quote USD --margin 10/5 --no-protect")
+                    .fails(1, "needs version 3");
             seat.type("money deposit USD ALICE 1").fails(1, "needs version 3");
             seat.type("account balances").fails(1, "needs version 3");
             seat.type("sell 1 ABC at market reduce-only").fails(1, "needs version 3");
@@ -146,13 +148,18 @@ final class OlderExchangeTest {
                     "close GAS stop 90 on-mark --as CY")) {
                 seat.type(line).fails(1, "needs version 4");
             }
-            seat.type("instrument add OIL --funding-every 1h" + terms).fails(1, "needs version 5");
+            seat.type("instrument add OIL --funding-every 1h --no-protect" + terms)
+                    .fails(1, "needs version 5");
             seat.type("instrument show OIL").fails(1, "no instrument");
             seat.type("money mark GAS 94", "watch --once --as CY")
                     .says(": long 10 GAS liquidated at 94 (charge 40.00 USD");
 
             String said = Typed.alone("cluster upgrade --timeout 60 --dir " + dir)
-                    .says("version 6 of the rules from now on", "Open positions", "money liquidation-fee", "instrument protections --missing")
+                    .says(
+                            "version 6 of the rules from now on",
+                            "Open positions",
+                            "money liquidation-fee",
+                            "instrument protections --missing")
                     .out();
             seat.type(said.replaceFirst("(?s).*tally (watch [^\n]*).*", "$1") + " --json")
                     .says("DELEVERAGING");
@@ -172,7 +179,8 @@ final class OlderExchangeTest {
     @Test
     void shouldWarnOfScheduledFundingOnAFixedMarkUntilTheUpgrade() throws IOException {
         String warning = "has scheduled funding but no mark";
-        String terms = " --perpetual --quote USD --tick 1 --margin 10/5 --index 100 --funding-every 1h --max-price-age off";
+        String terms =
+                " --perpetual --quote USD --tick 1 --margin 10/5 --index 100 --funding-every 1h --max-price-age off";
         try (Seat seat = new Seat(dir)) {
             begin(seat, 5);
             seat.type("money asset USD 2").done();

@@ -72,7 +72,9 @@ final class OperatorCommandsTest {
 
     @Test
     void shouldKeepTheProtectionThatIsNotNamed() {
-        seat.type("instrument add KEEP --no-protect", "instrument protect KEEP --collar 10% --static-band 8 --reference 50")
+        seat.type(
+                        "instrument add KEEP --no-protect",
+                        "instrument protect KEEP --collar 10% --static-band 8 --reference 50")
                 .says("no sell below 45.00, no buy above 55.00");
         Typed merged = seat.type("instrument protect KEEP --dynamic-band 2.5 --static-band off --json");
         assertEquals("10", merged.text("/protection/collar"));

@@ -176,7 +176,9 @@ final class ShardRulesContractTest {
     void shouldHoldForConcurrentRequestsAndNamedShardsAtAGateway() {
         List<CompletableFuture<WebClient.Answer>> answers = IntStream.range(0, 6)
                 .mapToObj(i -> exchange.web.send(
-                        "POST", "/admin/asset?shard=" + i % 2, AdminDrivers.instrument("G" + i / 2, AdminDrivers.UNCLEARED)))
+                        "POST",
+                        "/admin/asset?shard=" + i % 2,
+                        AdminDrivers.instrument("G" + i / 2, AdminDrivers.UNCLEARED)))
                 .toList();
         assertEquals(
                 List.of(200, 200, 200, 409, 409, 409),

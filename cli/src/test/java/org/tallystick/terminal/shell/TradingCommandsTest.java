@@ -176,7 +176,7 @@ final class TradingCommandsTest {
 
     @Test
     void shouldLinkOrdersAsThePhraseSays() {
-        seat.type("instrument add LINK", "participant add LINA", "sell 100 LINK at 10")
+        seat.type("instrument add LINK --no-protect", "participant add LINA", "sell 100 LINK at 10")
                 .done();
         assertFalse(seat.type("buy 10 LINK at 8 take-profit 12 stop-loss 7 --as LINA")
                 .done()

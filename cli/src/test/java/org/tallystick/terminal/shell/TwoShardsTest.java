@@ -151,11 +151,13 @@ final class TwoShardsTest {
     @Test
     @Order(3)
     void shouldKeepMoneyOnItsShard() throws IOException {
-        seat.type("instrument add GOLD --future --quote USD --tick 1 --margin 10/5 --max-price-age off --mark 100 --shard 1")
+        seat.type(
+                        "instrument add GOLD --future --quote USD --tick 1 --margin 10/5 --max-price-age off --mark 100 --shard 1")
                 .done();
         seat.type("instrument add OIL --future --quote USD --tick 1 --margin 10/5 --max-price-age off --mark 50")
                 .says("on shard 1, where");
-        seat.type("instrument add CORN --future --quote USD --tick 1 --margin 10/5 --max-price-age off --mark 5 --shard 0")
+        seat.type(
+                        "instrument add CORN --future --quote USD --tick 1 --margin 10/5 --max-price-age off --mark 5 --shard 0")
                 .done();
         seat.type("money deposit USD ALICE 100").fails(USAGE, "--shard");
         seat.type("money insure USD 100").fails(USAGE, "--shard");
@@ -174,7 +176,7 @@ final class TwoShardsTest {
         seat.type("money guard OIL 5", "money budget OIL 3", "money terms OIL --margin 20/10")
                 .done();
         seat.type("money index OIL 80").fails(FAILED, "tally money confirm OIL 80 --cluster " + dir);
-        seat.type("instrument list").says("unprotected, stale, index 80 held", "20/10", "3.00");
+        seat.type("instrument list").says("stale, index 80 held", "20/10", "3.00");
         assertEquals("80", seat.type("money confirm OIL 80 --json").text("/clearing/index"));
 
         seat.type("money send USD ALICE 30 --shard 1 --to-shard 0 --reference 5")
@@ -302,7 +304,7 @@ final class TwoShardsTest {
                 .fails(FAILED, "its genesis says shard 1");
         assertFalse(seat.type("participant list").done().contains("EVE"));
 
-        Typed.alone("instrument add ABC --timeout 60 --cluster " + dir.resolve("shard-1"))
+        Typed.alone("instrument add ABC --uncleared --timeout 60 --cluster " + dir.resolve("shard-1"))
                 .done();
         assertTrue(seat.type("shards check").fails(FAILED).out().contains("the symbol ABC is on shards 0, 1"));
         seat.type("buy 1 ABC at 1 --as ALICE").fails(FAILED, "ABC is on shards 0, 1");

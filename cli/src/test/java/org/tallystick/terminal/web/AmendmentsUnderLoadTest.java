@@ -156,7 +156,8 @@ final class AmendmentsUnderLoadTest {
 
     /** A premium of 1.00 an hour on 3,600 lots is 1.00 a second.  */
     private void schedulePerpetual() {
-        tally("instrument add PERP --perpetual --quote USD --margin 10/5 --max-price-age off --funding-every off --no-protect --mark 101 --index 100 --cluster @");
+        tally(
+                "instrument add PERP --perpetual --quote USD --margin 10/5 --max-price-age off --funding-every off --no-protect --mark 101 --index 100 --cluster @");
         tally("order buy 3600 PERP at 101 --as ALICE --cluster @");
         tally("order sell 3600 PERP at 101 --as BOB --cluster @");
         tally("money funding-terms PERP --period 1h --every 1s --cluster @");

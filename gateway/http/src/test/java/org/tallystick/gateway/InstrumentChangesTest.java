@@ -23,8 +23,8 @@ import org.tallystick.testing.WebClient;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class InstrumentChangesTest {
-    private static final String FUTURE =
-            Listings.cleared("'kind':'future','currency':'USD','takerFeePpm':10000,'tiers':[{'fromValue':0,'initialPpm':100000,'maintenancePpm':50000}]");
+    private static final String FUTURE = Listings.cleared(
+            "'kind':'future','currency':'USD','takerFeePpm':10000,'tiers':[{'fromValue':0,'initialPpm':100000,'maintenancePpm':50000}]");
 
     private final GatewayFixture fixture = new GatewayFixture();
     private final Gateway gateway = fixture.start();
@@ -39,7 +39,8 @@ class InstrumentChangesTest {
 
     private String list(String ticker, String tick, String terms) {
         String id = operator.post(
-                        "/admin/asset", "{'ticker':'" + ticker + "','tickSize':'" + tick + "','lotSize':1," + terms + "}")
+                        "/admin/asset",
+                        "{'ticker':'" + ticker + "','tickSize':'" + tick + "','lotSize':1," + terms + "}")
                 .text("assetID");
         admin(ticker, "phase", "{'phase':'continuous'}").ok();
         return id;

@@ -248,9 +248,12 @@ class OpenApiTest {
         for (String ticker : List.of("PERP", "LAST", "FUT")) {
             user.post(
                             "/admin/asset",
-                            "{'ticker':'" + ticker + "','tickSize':1,'lotSize':1," + Listings.cleared("'kind':'"
-                                    + ("FUT".equals(ticker) ? "future" : "perpetual")
-                                    + "','currency':'USD','tiers':[{'fromValue':0,'initialPpm':100000,'maintenancePpm':50000}]") + "}")
+                            "{'ticker':'" + ticker + "','tickSize':1,'lotSize':1,"
+                                    + Listings.cleared(
+                                            "'kind':'"
+                                                    + ("FUT".equals(ticker) ? "future" : "perpetual")
+                                                    + "','currency':'USD','tiers':[{'fromValue':0,'initialPpm':100000,'maintenancePpm':50000}]")
+                                    + "}")
                     .ok();
         }
         WebClient two = fixture.user("TWO", gateway);

@@ -80,7 +80,7 @@ record DefinitionRoutes(OrderRequests requests, RequestTurns turns) {
 
     private CompletableFuture<?> define(Call call) {
         Fields fields = Fields.of(call);
-        Fields clearing = fields.has(CLEARING) ? fields.object(CLEARING) : null;
+        Fields clearing = fields.isNull(CLEARING) || !fields.has(CLEARING) ? null : fields.object(CLEARING);
         int ageMs = clearing == null ? ClearingTerms.ABSENT : priceAge(clearing);
         Asset asset = read(fields, clearing);
         if (ageMs != ClearingTerms.ABSENT) {

@@ -1,6 +1,5 @@
 package org.tallystick.gateway.market;
 
-import org.tallystick.client.protection.Protection;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,6 +26,7 @@ import org.tallystick.client.clearing.LedgerReplica;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.protection.Owner;
+import org.tallystick.client.protection.Protection;
 import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.internal.Doorbell;

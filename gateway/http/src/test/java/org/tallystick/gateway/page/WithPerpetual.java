@@ -1,7 +1,7 @@
 package org.tallystick.gateway.page;
 
-import org.tallystick.gateway.Listings;
 import org.junit.jupiter.api.BeforeEach;
+import org.tallystick.gateway.Listings;
 
 /** Each test has a trader of its own with 100.00 of a currency of its own, and a perpetual whose mark is 10.00. */
 abstract class WithPerpetual extends InBrowser {
@@ -29,7 +29,10 @@ abstract class WithPerpetual extends InBrowser {
         floor.command(
                 "/admin/asset",
                 "{'ticker':'%s','tickSize':'0.01','lotSize':'1',%s}"
-                        .formatted(symbol, Listings.cleared("'currency':'%s','makerFeePpm':1000,'takerFeePpm':2500,%s".formatted(currency, terms))));
+                        .formatted(
+                                symbol,
+                                Listings.cleared("'currency':'%s','makerFeePpm':1000,'takerFeePpm':2500,%s"
+                                        .formatted(currency, terms))));
         floor.command("/assets/" + symbol + "/admin/phase", "{'phase':'continuous'}");
     }
 

@@ -1,6 +1,5 @@
 package org.tallystick.gateway.streams;
 
-import org.tallystick.gateway.Listings;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -8,6 +7,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.tallystick.codecs.Rules;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayFixture;
+import org.tallystick.gateway.Listings;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.testing.WebClient;
 

@@ -278,7 +278,7 @@ final class MoneyTest extends MoneyFixture {
                             .error());
             assertEquals(
                     "0.05 1000000000",
-                    user.post("/admin/asset", "{'ticker':'XYZ','tickSize':'0.05','lotSize':1,'clearing':null}")
+                    user.post("/admin/asset", "{'ticker':'XYZ','tickSize':'0.05','lotSize':1,'protection':null}")
                             .text("tickSize", "maxQty"));
             assertEquals(
                     "true", user.post("/assets/XYZ" + PREVIEW, limit(BUY, 1, 1)).text("passes"));

@@ -142,8 +142,7 @@ final class SolvencyTest extends MoneyFixture {
                 + ",{'fromValue':500,'initialPpm':200000,'maintenancePpm':100000}]}";
         assertEquals(
                 "400 BAD_TIERS tiers 500.00", refusal(command(TERMS, higher.replace("]", "," + TIER + "]")), BOUND));
-        assertEquals(
-                "400 MISSING_FIELD tiers", command(TERMS, "{}").error());
+        assertEquals("400 MISSING_FIELD tiers", command(TERMS, "{}").error());
         assertEquals(
                 "400 UNSUPPORTED assetID",
                 operator.post("/assets/ABC/admin/terms", higher).error());
@@ -176,23 +175,39 @@ final class SolvencyTest extends MoneyFixture {
         String stated = ",'maxPriceAgeMs':null,'fundingIntervalMs':null,'markIntervalMs':60000";
         String complete = stated + ",'index':100";
         Map.of(
-                        start + "}", "MISSING_FIELD clearing",
-                        body.formatted("", ""), "MISSING_FIELD clearing.maxPriceAgeMs",
-                        body.formatted("", ",'maxPriceAgeMs':null"), "MISSING_FIELD clearing.fundingIntervalMs",
-                        body.formatted("", stated), "MISSING_FIELD clearing.index",
-                        body.formatted("", stated + ",'index':101"), "PRICE_OFF_TICK clearing.index",
-                        body.formatted("", complete + ",'maxJump':0"), "BAD_VALUE clearing.maxJump",
-                        body.formatted("'protection':{'collar':101},", complete), "BAD_VALUE protection.collar",
-                        body.formatted("'protection':{'colar':1},", complete), "UNKNOWN_FIELD protection.colar")
+                        start + "}",
+                        "MISSING_FIELD clearing",
+                        body.formatted("", ""),
+                        "MISSING_FIELD clearing.maxPriceAgeMs",
+                        body.formatted("", ",'maxPriceAgeMs':null"),
+                        "MISSING_FIELD clearing.fundingIntervalMs",
+                        body.formatted("", stated),
+                        "MISSING_FIELD clearing.index",
+                        body.formatted("", stated + ",'index':101"),
+                        "PRICE_OFF_TICK clearing.index",
+                        body.formatted("", complete + ",'maxJump':0"),
+                        "BAD_VALUE clearing.maxJump",
+                        body.formatted("'protection':{'collar':101},", complete),
+                        "BAD_VALUE protection.collar",
+                        body.formatted("'protection':{'colar':1},", complete),
+                        "UNKNOWN_FIELD protection.colar")
                 .forEach((request, error) -> assertEquals(
                         "400 " + error, operator.post("/admin/asset", request).error(), request));
         assertEquals(404, anybody.get(asset).status());
 
-        WebClient.Answer added = operator.post("/admin/asset", body.formatted("'protection':{'staticBand':null},", complete));
+        WebClient.Answer added =
+                operator.post("/admin/asset", body.formatted("'protection':{'staticBand':null},", complete));
 
         assertEquals(
                 "CLOSED 20 5  10 100 100",
-                added.text("phase", "protection/collar", "protection/dynamicBand", "protection/staticBand", "maxJump", "mark", INDEX));
+                added.text(
+                        "phase",
+                        "protection/collar",
+                        "protection/dynamicBand",
+                        "protection/staticBand",
+                        "maxJump",
+                        "mark",
+                        INDEX));
     }
 
     @Test
