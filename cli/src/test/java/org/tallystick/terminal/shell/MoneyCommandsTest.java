@@ -167,9 +167,9 @@ final class MoneyCommandsTest {
 
     @Test
     void shouldComputeAMarkOnlyWithAnIndex() {
-        addPerpetual("TIN");
-        seat.type("buy 1 TIN at 101 --as MAKER", "money mark TIN").fails(FAILED, "Without an index", "money index");
-        seat.type("money index TIN 100", "money mark TIN").says("mark 100.0");
+        addPerpetual("ZINC");
+        seat.type("buy 1 ZINC at 101 --as MAKER", "money mark ZINC").fails(FAILED, "Without an index", "money index");
+        seat.type("money index ZINC 100", "money mark ZINC").says("mark 100.0");
     }
 
     @Test

@@ -156,7 +156,7 @@ final class OlderExchangeTest {
 
             String said = Typed.alone("cluster upgrade --timeout 60 --dir " + dir)
                     .says(
-                            "version 6 of the rules from now on",
+                            "version 7 of the rules from now on",
                             "Open positions",
                             "money liquidation-fee",
                             "instrument protections --missing")
