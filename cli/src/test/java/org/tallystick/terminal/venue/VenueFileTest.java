@@ -64,6 +64,7 @@ final class VenueFileTest {
             shards = 3;fix = 9878;binary = 9880 | line 4: binary: port 9880 is used twice, by shard-2-fix-0 and binary-0
             binary = on;binary.options = --max-clients 0 | line 3: binary.options: --max-clients 0: expected 1 to
             http = 8080;http.options = --url x  | line 3: http.options: --url:
+            instruments.options = --fast        | line 2: instruments.options: Unknown option: '--fast'
             feed.options = --keep "1d           | line 2: feed.options: a quote is not closed
             node.mtu = 8k;node.warmUp = soon    | line 3: node.warmUp:
             node.requireKeys = false            | line 2: node.requireKeys: a venue sets this itself

@@ -2,6 +2,7 @@ package org.tallystick.terminal.venue;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -121,6 +122,17 @@ final class VenueLifeTest {
                 .done();
         tally("venue up").done();
         tally("order status 1 --as ALICE").says("10.05");
+
+        String parts = "nodes = 1\nfeeds = 0\nbackup = backup\nseal = on";
+        tally("money asset USD 2").done();
+        write(parts, "instruments = ABC, XYZ");
+        tally("venue up").fails(1, "XYZ: Nothing was added", "--uncleared", "instruments.options");
+        write(parts, "instruments = ABC, XYZ", "instruments.options = --uncleared --collar off");
+        tally("venue up").says("added the instrument XYZ");
+        String status = tally("venue status")
+                .says("tally instrument protect XYZ --collar 20")
+                .out();
+        assertFalse(status.contains("ABC"), status);
 
         kill("seal");
         ClientKey.generate().write(dir.resolve("stranger.key"));
