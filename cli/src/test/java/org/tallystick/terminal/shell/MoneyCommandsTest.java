@@ -167,9 +167,9 @@ final class MoneyCommandsTest {
 
     @Test
     void shouldComputeAMarkOnlyWithAnIndex() {
-        addPerpetual("ZINC");
-        seat.type("buy 1 ZINC at 101 --as MAKER", "money mark ZINC").fails(FAILED, "Without an index", "money index");
-        seat.type("money index ZINC 100", "money mark ZINC").says("mark 100.0");
+        addPerpetual("COBALT");
+        seat.type("buy 1 COBALT at 101 --as MAKER", "money mark COBALT").fails(FAILED, "Without an index", "money index");
+        seat.type("money index COBALT 100", "money mark COBALT").says("mark 100.0");
     }
 
     @Test

@@ -177,6 +177,8 @@ class ClearedTradingTest extends WithPerpetual {
                 .wasTold(currency + " 7 Done");
         open("FUNDING").type("#command-rate", "-0.002" + Keys.ENTER).shows("#marks", "-0.2000%");
         open("LIQUIDATION_BUDGET").type("#command-amount", "0" + Keys.ENTER).wasTold(ticker + " 0 Done");
+        open("PRICE_GUARD").type("#command-maxJump", "1" + Keys.ENTER).wasTold(ticker + " 1 Done");
+        open("PRICE_GUARD").type("#command-maxJump", "off" + Keys.ENTER).wasTold(ticker + " off Done");
         open("FINAL_PRICE")
                 .type("#command-price", "11" + Keys.ENTER)
                 .shows("#ask", "closed permanently")
