@@ -75,8 +75,9 @@ record OperatorRoutes(OrderRequests requests, RequestTurns turns) {
         if (OperatorForm.keepsSettings(command)) {
             return requests.inTurn(turns, send);
         }
-        return call -> (OperatorForm.computesMark(command, call) ? requests.afterBarrier(send) : requests.command(send))
-                .answer(call);
+        Route.Action afterBarrier = requests.afterBarrier(send);
+        Route.Action atOnce = requests.command(send);
+        return call -> OperatorForm.computesMark(command, call) ? afterBarrier.answer(call) : atOnce.answer(call);
     }
 
     private CompletableFuture<PendingCommand.Receipt> send(Call call, OperatorForm form, PendingCommand.Kind kind) {
