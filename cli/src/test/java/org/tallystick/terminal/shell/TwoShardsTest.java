@@ -53,8 +53,8 @@ final class TwoShardsTest {
         cluster("genesis --max-instruments 500").says("shard 1:", "now has these limits");
         seat.type("participant add ALICE", "participant add BOB", "money asset USD 2")
                 .says("shard 1: added BOB");
-        seat.type("instrument add ABC").says("on shard 0, which has the fewest");
-        seat.type("instrument add XYZ").says("on shard 1");
+        seat.type("instrument add ABC --uncleared").says("on shard 0, which has the fewest");
+        seat.type("instrument add XYZ --uncleared").says("on shard 1");
     }
 
     @AfterAll
@@ -151,11 +151,13 @@ final class TwoShardsTest {
     @Test
     @Order(3)
     void shouldKeepMoneyOnItsShard() throws IOException {
-        seat.type("instrument add GOLD --future --quote USD --tick 1 --margin 10/5 --mark 100 --shard 1")
+        seat.type(
+                        "instrument add GOLD --future --quote USD --tick 1 --margin 10/5 --max-price-age off --mark 100 --shard 1")
                 .done();
-        seat.type("instrument add OIL --future --quote USD --tick 1 --margin 10/5 --mark 50")
+        seat.type("instrument add OIL --future --quote USD --tick 1 --margin 10/5 --max-price-age off --mark 50")
                 .says("on shard 1, where");
-        seat.type("instrument add CORN --future --quote USD --tick 1 --margin 10/5 --mark 5 --shard 0")
+        seat.type(
+                        "instrument add CORN --future --quote USD --tick 1 --margin 10/5 --max-price-age off --mark 5 --shard 0")
                 .done();
         seat.type("money deposit USD ALICE 100").fails(USAGE, "--shard");
         seat.type("money insure USD 100").fails(USAGE, "--shard");
@@ -174,7 +176,7 @@ final class TwoShardsTest {
         seat.type("money guard OIL 5", "money budget OIL 3", "money terms OIL --margin 20/10")
                 .done();
         seat.type("money index OIL 80").fails(FAILED, "tally money confirm OIL 80 --cluster " + dir);
-        seat.type("instrument list").says("unprotected, stale, index 80 held", "20/10", "3.00");
+        seat.type("instrument list").says("stale, index 80 held", "20/10", "3.00");
         assertEquals("80", seat.type("money confirm OIL 80 --json").text("/clearing/index"));
 
         seat.type("money send USD ALICE 30 --shard 1 --to-shard 0 --reference 5")
@@ -259,7 +261,7 @@ final class TwoShardsTest {
         Typed list = seat.type("instrument list --json");
         assertEquals("[1]", list.says("ABC").json().get("shardsAway").toString());
         assertTrue(list.err().contains("shard 1 is unavailable"), list::err);
-        seat.type("instrument add NEW").fails(FAILED, "cannot be asked");
+        seat.type("instrument add NEW --uncleared").fails(FAILED, "cannot be asked");
         seat.type("money send USD ALICE 4 --shard 0 --to-shard 1").fails(FAILED, "Nothing was sent");
         seat.type("money send USD ALICE 4 --shard 0 --to-shard 1 --no-wait").says("in flight");
         seat.type("participant add DI").fails(FAILED, "NOT done on shard 1");
@@ -276,7 +278,7 @@ final class TwoShardsTest {
     void shouldAddAShardAndDefineOnItWhatTheOthersHave() {
         cluster("start --shards 3 --no-feed").says("shard 2:");
         String at = " --timeout 60 --cluster " + dir;
-        Typed.alone("instrument add NEW --shard 2" + at).done();
+        Typed.alone("instrument add NEW --uncleared --shard 2" + at).done();
         for (JsonNode each :
                 Typed.alone("shards check --json" + at).fails(FAILED).json().get("differences")) {
             Typed.alone(each.get("mend").textValue().replaceFirst("^tally ", "") + at)
@@ -302,7 +304,7 @@ final class TwoShardsTest {
                 .fails(FAILED, "its genesis says shard 1");
         assertFalse(seat.type("participant list").done().contains("EVE"));
 
-        Typed.alone("instrument add ABC --timeout 60 --cluster " + dir.resolve("shard-1"))
+        Typed.alone("instrument add ABC --uncleared --timeout 60 --cluster " + dir.resolve("shard-1"))
                 .done();
         assertTrue(seat.type("shards check").fails(FAILED).out().contains("the symbol ABC is on shards 0, 1"));
         seat.type("buy 1 ABC at 1 --as ALICE").fails(FAILED, "ABC is on shards 0, 1");

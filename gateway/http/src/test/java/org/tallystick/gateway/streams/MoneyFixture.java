@@ -7,6 +7,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.tallystick.codecs.Rules;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayFixture;
+import org.tallystick.gateway.Listings;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.testing.WebClient;
 
@@ -73,8 +74,8 @@ class MoneyFixture {
     WebClient.Answer defineAsset(String tick, String terms) {
         return operator.post(
                 "/admin/asset",
-                "{'ticker':'%s','tickSize':'%s','lotSize':1,'clearing':{'currency':'%s',%s}}"
-                        .formatted(ticker, tick, usd, terms));
+                "{'ticker':'%s','tickSize':'%s','lotSize':1,%s}"
+                        .formatted(ticker, tick, Listings.cleared("'currency':'" + usd + "'," + terms)));
     }
 
     WebClient.Answer command(String command, String body) {
