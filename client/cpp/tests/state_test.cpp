@@ -10,15 +10,16 @@ TEST(shouldKeepTheExamplesFiguresAndNeverReadADamagedFileAsFlat) {
     const example::StateFile file(path, "ABC");
     example::State state = file.read();
     check(!state.point);
-    state.ledger.fill(1, 10, 1000, 3);
-    state.ledger.fill(2, -4, -440, -1);
+    state.ledger.fill(10, 1000, 3);
+    state.ledger.fill(-4, -440, -1);
     file.write(state.ledger, {"FIRM", "desk"});
 
     example::Ledger ledger = file.read().ledger;
     check(ledger.position == 6 && ledger.cash == -562 && ledger.fills == 2);
-    ledger.bust(1, 10, 1000, true);
+    ledger.bust(10, 1000, 3);
     check(ledger.position == -4 && ledger.cash == 441);
-    check(throws<std::runtime_error>([&] { ledger.bust(1, 10, 1000, true); }));
+    ledger.bust(-4, -440, -1);
+    check(ledger.position == 0 && ledger.cash == 0);
     check(throws<std::runtime_error>([&] { return example::StateFile(path, "XYZ").read(); }));
 
     std::string text;

@@ -71,11 +71,15 @@ public:
             addedAt[2] = Codec::refusalEncodingOffset();
         } else if constexpr (id == 710'064) {
             addedAt[2] = Codec::badFieldEncodingOffset();
+        } else if constexpr (id == 710'077) {
+            addedAt[4] = Codec::feeEncodingOffset();
         } else if constexpr (id == 710'084) {
             addedAt[3] = Codec::anchorPriceEncodingOffset();
             addedAt[4] = Codec::liquidationFeePpmEncodingOffset();
         } else if constexpr (id == 710'085) {
             addedAt[4] = Codec::debtEncodingOffset();
+        } else if constexpr (id == 711'021) {
+            addedAt[4] = Codec::buyFeeEncodingOffset();
         } else if constexpr (id == 711'032) {
             addedAt[4] = Codec::fundingFractionEncodingOffset();
         } else if constexpr (id == 711'041) {

@@ -217,6 +217,8 @@
         <field name="buyAccountId" id="5667" type="Id"/>
         <field name="sellAccountId" id="5668" type="Id"/>
         <field name="instrumentId" id="48" type="Id"/>
+        <field name="buyFee" id="5837" type="OptionalAmount" sinceVersion="4" description="The fee of the buy, which is refunded; negative for a rebate that is taken back. Both fees are absent before version 7 of the rules"/>
+        <field name="sellFee" id="5838" type="OptionalAmount" sinceVersion="4"/>
     </sbe:message>
 
     <!-- Topic BOOKS -->

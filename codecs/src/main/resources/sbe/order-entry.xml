@@ -1127,6 +1127,7 @@
         <field name="accountId" id="1" type="Id"/>
         <field name="instrumentId" id="48" type="Id"/>
         <field name="side" id="54" type="Side"/>
+        <field name="fee" id="5814" type="OptionalAmount" sinceVersion="4" description="The fee of the fill, which is refunded; negative for a rebate that is taken back. Absent before version 7 of the rules"/>
     </sbe:message>
     <sbe:message name="ListedLimit" id="78" sinceVersion="2" description="An entry of the list LIMITS">
         <field name="header" id="5000" type="reportHeader"/>

@@ -88,7 +88,9 @@ public record Rules(int version) {
         /** The price guard does not split a funding payment. */
         WHOLE_FUNDING(7),
         /** Fees and holds are rounded once for each order. */
-        ORDER_FEES(7);
+        ORDER_FEES(7),
+        /** The event and the reports of a bust state the refunded fees. */
+        BUST_FEES(7);
 
         private final int since;
 

@@ -130,7 +130,7 @@ final class ReplayFiles implements FrameHandler, Closeable {
             }
             busts.add("seq,time_ns,symbol,price,qty,buy_cl_ord_id,sell_cl_ord_id");
         }
-        bust.wrap(frame.buffer(), frame.block(), TradeBustedDecoder.BLOCK_LENGTH, TradeBustedDecoder.SCHEMA_VERSION);
+        bust.wrap(frame.buffer(), frame.block(), frame.blockLength(), TradeBustedDecoder.SCHEMA_VERSION);
         Name instrument = lines.names.instrument(bust.instrumentId());
         busts.add(
                 bust.tradeId() & COUNTER_MASK,

@@ -1,5 +1,6 @@
 package org.tallystick.terminal.desk;
 
+import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.types.Side;
@@ -12,7 +13,23 @@ public record BustNotice(TerminalSession desk, TradeBustReportDecoder report) {
                 + ReportFormatter.number(report.tradeId())
                 + " is busted (" + (report.side() == Side.BUY ? "bought " : "sold ")
                 + instrument.quantityText(report.quantity()) + " " + instrument.symbol() + " at "
-                + instrument.priceText(report.price()) + ")";
+                + instrument.priceText(report.price()) + feeText() + ")";
+    }
+
+    private boolean hasFee() {
+        return report.fee() != TradeBustReportDecoder.feeNullValue() && report.fee() != 0;
+    }
+
+    private Asset feeAsset() {
+        return desk.directory().cleared(report.instrumentId()).quote();
+    }
+
+    private String feeText() {
+        if (!hasFee()) {
+            return "";
+        }
+        String amount = feeAsset().text(feeAsset().amount(Math.abs(report.fee())));
+        return report.fee() < 0 ? ", rebate " + amount + " taken back" : ", fee " + amount + " refunded";
     }
 
     public JsonFields json() {
@@ -25,6 +42,8 @@ public record BustNotice(TerminalSession desk, TradeBustReportDecoder report) {
                 .put("symbol", instrument.symbol())
                 .put("side", report.side())
                 .put("price", instrument.priceText(report.price()))
-                .put("quantity", instrument.quantityText(report.quantity()));
+                .put("quantity", instrument.quantityText(report.quantity()))
+                .optional("fee", hasFee() ? feeAsset().amount(report.fee()) : null)
+                .optional("feeAsset", hasFee() ? feeAsset().symbol() : null);
     }
 }

@@ -538,6 +538,20 @@ final class MoneyCommandsTest {
     }
 
     @Test
+    void shouldReportTheFeeThatABustRefunds() {
+        fund("BEA", "1000");
+        seat.type(
+                        "instrument add VOID --base ETH --quote EUR --tick 1 --lot 1 --maker-fee -0.1 --taker-fee 0.2",
+                        "sell 1 VOID at 100 --as MAKER")
+                .done();
+        String trade = seat.type("buy 1 VOID at 100 --as BEA --json").text("/orders/0/fills/0/tradeId");
+        seat.type("instrument bust VOID " + trade).done();
+
+        seat.type("watch --once --as BEA").says("is busted (bought 1 VOID at 100, fee 0.20 EUR refunded)");
+        seat.type("watch --once --as MAKER").says("is busted (sold 1 VOID at 100, rebate 0.10 EUR taken back)");
+    }
+
+    @Test
     void shouldShowADebtAndRejectTheBustOfItsTrade() {
         fund("DAN", "200");
         addPerpetual("JAM");

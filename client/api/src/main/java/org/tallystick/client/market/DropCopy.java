@@ -348,7 +348,13 @@ public final class DropCopy {
             bust.orderId(isBuy ? event.buyOrderId() : event.sellOrderId());
             bust.clOrdId(isBuy ? event.buyClOrdId() : event.sellClOrdId());
             bust.accountId(accountId).instrumentId(event.instrumentId()).side(side);
-            bustCopy.wrap(buffer, BLOCK, bust.sbeBlockLength(), bust.sbeSchemaVersion());
+            long fee = isBuy ? event.buyFee() : event.sellFee();
+            bust.fee(fee);
+            boolean hasFee = fee != TradeBustReportEncoder.feeNullValue();
+            int version = hasFee ? TradeBustReportEncoder.feeSinceVersion() : 0;
+            int length = hasFee ? TradeBustReportEncoder.BLOCK_LENGTH : TradeBustReportEncoder.feeEncodingOffset();
+            header.version(version).blockLength(length);
+            bustCopy.wrap(buffer, BLOCK, length, version);
             for (int i = 0; i < receivers.size(); i++) {
                 receivers.get(i).onTradeBustReport(participantId, bustCopy);
             }

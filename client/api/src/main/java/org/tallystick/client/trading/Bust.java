@@ -8,6 +8,8 @@ import org.tallystick.codecs.types.Side;
  * instrument's smallest units.
  *
  * @param dialogId the {@link Dialog#id} of the order, which may have ended; 0 if the trader does not know the order
+ * @param fee      the fill's fee, which is refunded, in the smallest unit of the quote asset; negative for a rebate that is
+ *                 taken back. {@link Dialog#ABSENT} before version 7 of the rules
  */
 public record Bust(
         String symbol,
@@ -17,4 +19,18 @@ public record Bust(
         long quantity,
         int accountId,
         long orderId,
-        long dialogId) {}
+        long dialogId,
+        long fee) {
+    /** A bust whose fee is not known. */
+    public Bust(
+            String symbol,
+            long tradeId,
+            Side side,
+            long price,
+            long quantity,
+            int accountId,
+            long orderId,
+            long dialogId) {
+        this(symbol, tradeId, side, price, quantity, accountId, orderId, dialogId, Dialog.ABSENT);
+    }
+}

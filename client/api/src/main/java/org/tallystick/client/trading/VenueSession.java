@@ -462,7 +462,8 @@ final class VenueSession implements SessionListener, ConnectionListener {
                 report.quantity(),
                 report.accountId(),
                 report.orderId(),
-                dialogs.idOf(report.orderId()));
+                dialogs.idOf(report.orderId()),
+                report.fee());
         callbacks.tell(listener -> listener.onBust(bust));
     }
 

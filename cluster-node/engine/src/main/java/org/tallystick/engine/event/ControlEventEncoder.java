@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.tallystick.codecs.EntryIds;
 import org.tallystick.codecs.PriceProtection;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.MassCancelReportEncoder;
 import org.tallystick.codecs.entry.MassQuoteReportEncoder;
 import org.tallystick.codecs.entry.MmpReportEncoder;
@@ -136,8 +137,16 @@ abstract class ControlEventEncoder extends OrderEventEncoder {
 
     @Override
     public void tradeBusted(RecentTrade trade) {
-        begin(Topic.TRADES, new TradeBustedEncoder())
-                .tradeId(trade.tradeId)
+        boolean hasFees = reports.rules().has(Rules.Feature.BUST_FEES);
+        TradeBustedEncoder event = new TradeBustedEncoder();
+        if (hasFees) {
+            beginAs(Topic.TRADES, event, TradeBustedEncoder.buyFeeSinceVersion(), TradeBustedEncoder.BLOCK_LENGTH)
+                    .buyFee(trade.fees[0])
+                    .sellFee(trade.fees[1]);
+        } else {
+            beginAs(Topic.TRADES, event, 0, TradeBustedEncoder.buyFeeEncodingOffset());
+        }
+        event.tradeId(trade.tradeId)
                 .price(trade.price)
                 .quantity(trade.quantity)
                 .buyOrderId(trade.orderIds[0])
@@ -156,7 +165,13 @@ abstract class ControlEventEncoder extends OrderEventEncoder {
                     .clOrdId(trade.clOrdIds[side])
                     .accountId(trade.accountIds[side])
                     .instrumentId(trade.instrumentId)
-                    .side(MassQuote.sideOf(side));
+                    .side(MassQuote.sideOf(side))
+                    .fee(trade.fees[side]);
+            report.limit(
+                    hasFees
+                            ? reports.state(
+                                    TradeBustReportEncoder.feeSinceVersion(), TradeBustReportEncoder.BLOCK_LENGTH)
+                            : reports.state(0, TradeBustReportEncoder.feeEncodingOffset()));
             reports.append(trade.sessionIds[side], report);
         }
     }

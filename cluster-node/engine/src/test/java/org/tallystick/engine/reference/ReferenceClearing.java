@@ -16,6 +16,7 @@ import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.reference.ReferenceLedger.Cause;
 import org.tallystick.engine.reference.ReferenceLedger.Place;
@@ -294,6 +295,12 @@ final class ReferenceClearing {
             }
         }
         return locked;
+    }
+
+    /** What a side has paid for a trade; 0 in an instrument that is not cleared. */
+    long feeOf(Event.Trade trade, Side side) {
+        Fees paid = feesOfTrades.get(trade.tradeId());
+        return paid == null ? 0 : (side == Side.BUY ? paid.buy : paid.sell).longValueExact();
     }
 
     void bust(Event.Trade trade) {

@@ -225,7 +225,9 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
                 .with("buyClOrdId", trade.buy().clOrdId())
                 .with("sellClOrdId", trade.sell().clOrdId())
                 .with("buyAccountId", trade.buy().accountId())
-                .with("sellAccountId", trade.sell().accountId()));
+                .with("sellAccountId", trade.sell().accountId())
+                .with("buyFee", refundedFee(trade, Side.BUY))
+                .with("sellFee", refundedFee(trade, Side.SELL)));
         market.clearing.bust(trade);
         market.reduceOnly.noteAccountsOf(trade);
         if (market.isFair()) {
@@ -240,7 +242,13 @@ record ReferenceControls(ReferenceMarket market, ReferenceQuotes quotes) {
                             .with("orderId", order.orderId())
                             .with("clOrdId", order.clOrdId())
                             .with("accountId", order.accountId())
-                            .with("side", side));
+                            .with("side", side)
+                            .with("fee", refundedFee(trade, side)));
         }
+    }
+
+    /** Null before version 7. */
+    private Long refundedFee(Event.Trade trade, Side side) {
+        return market.rulesVersion >= 7 ? market.clearing.feeOf(trade, side) : null;
     }
 }

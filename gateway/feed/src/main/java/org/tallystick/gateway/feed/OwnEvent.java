@@ -222,11 +222,14 @@ final class OwnEvent {
     private DirectBuffer bustFor(boolean hasBuy, boolean hasSell) {
         copy.putBytes(0, event, 0, event.capacity());
         TradeBustedEncoder hidden = new TradeBustedEncoder().wrap(copy, BODY);
+        // Under older rules, the fees lie beyond the end of the event.
         if (!hasBuy) {
             hidden.buyOrderId(0).buyClOrdId(0).buyAccountId(ReplicaOrder.ANONYMOUS);
+            hidden.buyFee(TradeBustedEncoder.buyFeeNullValue());
         }
         if (!hasSell) {
             hidden.sellOrderId(0).sellClOrdId(0).sellAccountId(ReplicaOrder.ANONYMOUS);
+            hidden.sellFee(TradeBustedEncoder.sellFeeNullValue());
         }
         return copied(event.capacity());
     }

@@ -6,6 +6,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.tallystick.archive.store.Candle;
 import org.tallystick.archive.table.EventRow;
+import org.tallystick.archive.table.TableRows;
 
 /** How a value is encoded in a saved market. After a change of any format, {@link SavedMarket} needs a new mark. */
 record Format<T>(BiConsumer<StateOutput, T> writer, Function<StateInput, T> reader) {
@@ -58,9 +59,21 @@ record Format<T>(BiConsumer<StateOutput, T> writer, Function<StateInput, T> read
             in -> new OrderInfo(
                     in.one(ASSET), in.one(ROW), in.one(ROW), in.one(ROW), in.number(), in.one(WIDE), in.number()));
 
+    /** Bit 0 of the flags marks a buy, and bit 1 says that the fee of a bust follows. */
     static final Format<OwnFill> FILL = new Format<>(
-            (out, fill) -> out.one(fill.asset(), ASSET).one(fill.trade(), ROW).number(fill.isBuy() ? 1 : 0),
-            in -> new OwnFill(in.one(ASSET), in.one(ROW), in.flag()));
+            (out, fill) -> {
+                boolean hasFee = fill.bustedFee() != TableRows.ABSENT;
+                out.one(fill.asset(), ASSET).one(fill.trade(), ROW).number((fill.isBuy() ? 1 : 0) | (hasFee ? 2 : 0));
+                if (hasFee) {
+                    out.number(fill.bustedFee());
+                }
+            },
+            in -> {
+                Asset asset = in.one(ASSET);
+                EventRow trade = in.one(ROW);
+                long flags = in.number();
+                return new OwnFill(asset, trade, (flags & 1) != 0, (flags & 2) == 0 ? TableRows.ABSENT : in.number());
+            });
 
     static final Format<AlertInfo> ALERT = shared(
             AlertInfo.class,

@@ -36,6 +36,7 @@ import org.tallystick.codecs.events.ParticipantDefinedDecoder;
 import org.tallystick.codecs.events.ScheduleSetDecoder;
 import org.tallystick.codecs.events.SessionCreatedDecoder;
 import org.tallystick.codecs.events.SessionRemovedDecoder;
+import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.gateway.http.ApiException;
@@ -196,7 +197,8 @@ final class MarketModel {
             case PROTECTIONS, AMENDMENTS -> touch(row);
             case MARKS -> touch(row).marks.onMark(row);
             case INDEX_PRICES -> touch(row).marks.onIndex(row);
-            case TRADE_BUSTS -> onBust(row);
+            case TRADE_BUSTS ->
+                onBust(row, new TradeBustedDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()));
             case TRADER_STATUSES ->
                 portfolios.get(row.get(Id.PARTICIPANT_ID)).blocks.onStatus(row);
             case SCHEDULES -> onSchedule(row, templateId, buffer, offset);
@@ -278,7 +280,7 @@ final class MarketModel {
         }
     }
 
-    private void onBust(EventRow bust) {
+    private void onBust(EventRow bust, TradeBustedDecoder event) {
         EventRow recent = recentTrades.bust(RecentTrades.idOf(bust));
         // A trade from before the model's history is known only by its bust.
         EventRow trade = recent == null && !start.isWhole() ? bust : recent;
@@ -286,8 +288,12 @@ final class MarketModel {
             AssetMarket market = touch(trade);
             List<EventRow> standing = recentTrades.standing(market.asset);
             market.onBust(bust, trade, standing);
-            OwnFill.of(market.asset, trade)
-                    .forEach(fill -> portfolios.get(fill.participantId()).onBust(bust, fill, standing));
+            List<OwnFill> fills = recent == null
+                    ? List.of(
+                            new OwnFill(market.asset, bust, true, event.buyFee()),
+                            new OwnFill(market.asset, bust, false, event.sellFee()))
+                    : OwnFill.of(market.asset, trade);
+            fills.forEach(fill -> portfolios.get(fill.participantId()).onBust(bust, fill, standing));
         }
     }
 

@@ -10,8 +10,16 @@ import org.tallystick.archive.table.ExportTable;
 import org.tallystick.archive.table.TableRows;
 import org.tallystick.client.market.AccountPosition;
 
-/** One side of a trade, as its owner sees it. */
-public record OwnFill(Asset asset, EventRow trade, boolean isBuy) {
+/**
+ * One side of a trade, as its owner sees it. The bust of a trade from before the gateway's history stands in for that trade.
+ *
+ * @param bustedFee the fee that such a bust refunds; absent for a trade, and if the bust's event states none
+ */
+public record OwnFill(Asset asset, EventRow trade, boolean isBuy, long bustedFee) {
+    public OwnFill(Asset asset, EventRow trade, boolean isBuy) {
+        this(asset, trade, isBuy, TableRows.ABSENT);
+    }
+
     /** {@return the buy and the sell of a trade} */
     public static List<OwnFill> of(Asset asset, EventRow trade) {
         return List.of(new OwnFill(asset, trade, true), new OwnFill(asset, trade, false));
@@ -42,9 +50,9 @@ public record OwnFill(Asset asset, EventRow trade, boolean isBuy) {
     }
 
     public ObjectNode json() {
-        // The bust of a trade from before the gateway's history stands in for it, and has no fee.
-        Currency currency = trade.table() == ExportTable.TRADES ? asset.currency() : null;
-        long fee = trade.find(isBuy ? Numeric.BUY_FEE : Numeric.SELL_FEE);
+        boolean isTrade = trade.table() == ExportTable.TRADES;
+        long fee = isTrade ? trade.get(isBuy ? Numeric.BUY_FEE : Numeric.SELL_FEE) : bustedFee;
+        Currency currency = isTrade || fee != TableRows.ABSENT ? asset.currency() : null;
         OrderJson order = asset.orderAt(trade);
         order.orderId = orderId();
         order.clOrdId = trade.get(isBuy ? Numeric.BUY_CL_ORD_ID : Numeric.SELL_CL_ORD_ID);

@@ -42,7 +42,7 @@ final class EngineDay {
     static final int FIRST_LONG = 100_001;
 
     static final int SUCCESSOR = 9;
-    private static final int FUTURE = 3;
+    static final int FUTURE = 3;
     private static final int USD = 4;
 
     final List<byte[]> frames = Collections.synchronizedList(new ArrayList<>());
@@ -148,7 +148,7 @@ final class EngineDay {
         }
     }
 
-    private void deposit(int account, long amount) {
+    void deposit(int account, long amount) {
         session.command(OperatorCommand.of("DepositRequest")
                 .set("assetId", USD)
                 .set("accountId", account)

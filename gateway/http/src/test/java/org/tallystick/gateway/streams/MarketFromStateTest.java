@@ -489,6 +489,34 @@ final class MarketFromStateTest {
     }
 
     @Test
+    void shouldStateTheFeeOfABustedFillFromBeforeItsHistory() throws Exception {
+        EngineDay day = EngineDay.empty();
+        day.openPositions(1);
+        day.session.command(OperatorCommand.of("AmendRequest")
+                .set("instrumentId", EngineDay.FUTURE)
+                .set("takerFeePpm", 20_000));
+        day.deposit(2, 100);
+        day.deposit(3, 100);
+        day.session.order(EngineDay.FUTURE).account(3).sell(1).limit(100).send();
+        day.session.order(EngineDay.FUTURE).account(2).buy(1).limit(100).send();
+        SavedMarket file = new SavedMarket(folder, log::add);
+        try (StreamServer whole = new StreamServer(day);
+                StreamServer late = new StreamServer(day, fromFeed(day), SocketLimits.DEFAULT)) {
+            JsonNode fills =
+                    snapshot(whole.market, ChannelKind.FILLS, ELM, null).get("fills");
+            day.session.command(OperatorCommand.of("TradeBustRequest")
+                    .set("instrumentId", EngineDay.FUTURE)
+                    .set("tradeId", fills.get(fills.size() - 1).get("tradeID").asLong()));
+            file.save(late.catchUp().market);
+
+            for (MarketState market : List.of(whole.catchUp().market, late.market, file.load(MarketState.WINDOW))) {
+                JsonNode busts = snapshot(market, ChannelKind.FILLS, ELM, null).get("busts");
+                assertEquals("BUY 2 USD, SELL 0 USD", Watcher.fields(busts, "side fee feeCurrency"));
+            }
+        }
+    }
+
+    @Test
     void shouldSayWhereItsHistoryBeginsIfTheFirstEventsAreGone() throws Exception {
         EngineDay day = EngineDay.empty();
         day.trade(7, 10_00);

@@ -532,6 +532,7 @@ public final class ReportWriter {
                         AvgPx.FIELD,
                         order == null ? "0" : progress.fills().average(progress.cumQty(), security.priceDecimals()))
                 .time(TransactTime.FIELD, report.timeMs());
-        return addQuoteIds(body, report);
+        long refund = bust.fee() == 0 ? ABSENT : bust.fee();
+        return fee(addQuoteIds(body, report), reference.labelsOf(report).feeAsset(), refund, MiscFeeType.EXCHANGE_FEES);
     }
 }

@@ -245,7 +245,7 @@ class FirmDialogsTest extends FixDialogs {
 
         firm.order("11=much|54=1|38=40|40=2|44=100|55=" + spot).expect("150=8|103=3|58=INSUFFICIENT_FUNDS*");
         firm.order("11=bid|54=1|38=4|40=2|44=100|55=" + spot).expect("150=0");
-        firm.expect("150=F|136=1|137=1.00|138=USD|139=4");
+        String spotFill = firm.expect("150=F|136=1|137=1.00|138=USD|139=4");
         other.expect("150=F|136=1|137=0.40|138=USD|139=4");
         firm.send("x", "320=l|559=0|55=" + spot).expect("35=y|146=1|15=USD");
         other.place("b", 1, 7, "10");
@@ -263,9 +263,13 @@ class FirmDialogsTest extends FixDialogs {
 
         commandForInstrument(OperatorCommand.of("TradeBustRequest").set("tradeId", Long.parseLong(field(fill, 527))));
 
-        firm.expect("150=H|39=2|11=s|54=2|32=7|31=10.00|19=" + field(fill, 17) + "|37=" + field(fill, 37));
+        firm.expect("150=H|39=2|11=s|54=2|32=7|31=10.00|!136|19=" + field(fill, 17) + "|37=" + field(fill, 37));
         firm.send("AN", POSITIONS + "main|55=" + spot).expect("35=AO|727=1");
         firm.expect("35=AP|704=4|705=0");
+
+        commandForInstrument(
+                spot, OperatorCommand.of("TradeBustRequest").set("tradeId", Long.parseLong(field(spotFill, 527))));
+        firm.expect("150=H|11=bid|136=1|137=1.00|138=USD|139=4");
     }
 
     @Test

@@ -136,10 +136,14 @@ class FixDialogs {
     }
 
     void commandForInstrument(OperatorCommand command) {
+        commandForInstrument(symbol, command);
+    }
+
+    void commandForInstrument(String name, OperatorCommand command) {
         assertEquals(RejectReason.NONE, asOperator(client -> {
             ExchangeSession session = client.session();
             client.list(session.listing().begin(ListKind.INSTRUMENTS), ListedInstrumentDecoder::new).stream()
-                    .filter(each -> symbol.equals(each.symbol()))
+                    .filter(each -> name.equals(each.symbol()))
                     .forEach(each -> command.set("instrumentId", each.instrumentId()));
             return client.request(() -> session.command(command)).reason();
         }));
