@@ -47,7 +47,8 @@ import picocli.CommandLine.Parameters;
             "Sends index or mark prices from a file or a pipe, as the lines arrive.",
             "A line is SYMBOL,PRICE, or a price alone with --symbol. A line that is bad, ambiguous or held by the price guard"
                     + " is reported and skipped, and makes the exit code 1. A key needs the role money.",
-            "With a time column, only each instrument's newest price is sent, and none that is older than the exchange's last."
+            "Of the lines that are waiting, only each instrument's newest is sent. With a time column, none is sent that is older"
+                    + " than the exchange's last."
         },
         footer = {
             "  tally money feed prices.csv",
@@ -66,7 +67,7 @@ final class FeedCommand extends DeskCommand {
     /** After a slower answer from the exchange, the input is read again before a price is sent. */
     private static final Duration PROMPT_ANSWER = Duration.ofMillis(500);
 
-    /** A price with a time that is lost for longer is not resent, but judged again. */
+    /** A price that is lost for longer is not resent, but judged again. */
     private static final Duration MAX_DELAY = Duration.ofSeconds(1);
 
     /** Decimals that make an older Unix time are only decimals, as in 101,1234567890. */
@@ -397,7 +398,7 @@ final class FeedCommand extends DeskCommand {
         String problem = whyUnusable(line);
         if (problem == null) {
             remarkOnce(line, line.remark());
-            return line.time() == null ? sendAtOnce(line) : offer(line);
+            return isReplay ? refusalOf(() -> send(instrument(line), line)) : offer(line);
         }
         PriceLine unsplit = line.otherReading();
         if (unsplit != null
@@ -425,20 +426,14 @@ final class FeedCommand extends DeskCommand {
         }
     }
 
-    private String sendAtOnce(PriceLine line) {
-        if (maxAge != null) {
-            remarkOnce(
-                    line, "It has no time, so --max-age does not apply. --time-column names the column of the time.");
-        }
-        return refusalOf(() -> {
-            Tradable instrument = instrument(line);
-            latest.discard(instrument.symbol());
-            send(instrument, line);
-        });
-    }
-
     private String offer(PriceLine line) {
-        if (line.time().instant() == null) {
+        if (line.time() == null) {
+            if (maxAge != null) {
+                remarkOnce(
+                        line,
+                        "It has no time, so --max-age does not apply. --time-column names the column of the time.");
+            }
+        } else if (line.time().instant() == null) {
             remarkOnce(line, "Its time is blank or a counter, so the last line counts as the present.");
         }
         return latest.offer(instrument(line).symbol(), line);
@@ -487,7 +482,7 @@ final class FeedCommand extends DeskCommand {
         BigDecimal onTick =
                 rounds ? price.divide(tick, 0, RoundingMode.HALF_EVEN).multiply(tick) : price;
         boolean setsIndex = isSet(INDEX) && (!isSet(MARK) || desk().hasSolvency() || isPerpetual(instrument));
-        Duration delay = line.time() == null ? null : MAX_DELAY;
+        Duration delay = isReplay ? null : MAX_DELAY;
         if (isSet(MARK)
                         && !request("MarkRequest", instrument, onTick)
                                 .sendWithin(delay, desk(), "The mark is unchanged.")

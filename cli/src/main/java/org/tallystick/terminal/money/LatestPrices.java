@@ -25,6 +25,9 @@ final class LatestPrices {
     /** A backlog has ended when it has not caught up for this long. */
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
+    /** A backlog without times has ended when no line has come for this long. */
+    private static final Duration QUIET = Duration.ofMillis(250);
+
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
     private static final String SUPERSEDED = "the input has a newer one";
 
@@ -39,6 +42,8 @@ final class LatestPrices {
 
     private Instant reportedAt = Instant.EPOCH;
     private Instant caughtUpAt;
+    private Instant readAt;
+    private Instant firstPauseAt;
     private Duration leastDelay;
     private long skipped;
 
@@ -60,7 +65,7 @@ final class LatestPrices {
         this.warnings = warnings;
     }
 
-    /** Takes a row with a time. Returns why it is a bad line, or null. */
+    /** Takes a row. One without a time is of the present. Returns why it is a bad line, or null. */
     String offer(String symbol, PriceLine line) {
         Instant now = clock.instant();
         Duration delay = Duration.between(timeOf(line, now), now);
@@ -78,8 +83,9 @@ final class LatestPrices {
         }
         Waiting rival = waiting.get(symbol);
         boolean isLate = rival != null
-                && line.time().order().isBefore(rival.line.time().order())
+                && precedes(line, rival.line)
                 && !(rival.delay.plus(JITTER).isNegative() && isNear(delay, Duration.ZERO));
+        readAt = now;
         if (rival != null) {
             skip(symbol, isLate ? line : rival.line, SUPERSEDED);
         }
@@ -89,8 +95,18 @@ final class LatestPrices {
         return null;
     }
 
+    /** Compares the times of two rows, and else their places in the input. */
+    private static boolean precedes(PriceLine line, PriceLine other) {
+        int order = line.time() == null || other.time() == null
+                ? 0
+                : line.time().order().compareTo(other.time().order());
+        return order < 0 || order == 0 && line.number() < other.number();
+    }
+
     private static Instant timeOf(PriceLine line, Instant now) {
-        return Objects.requireNonNullElse(line.time().instant(), now);
+        return line.time() == null
+                ? now
+                : Objects.requireNonNullElse(line.time().instant(), now);
     }
 
     private static boolean isNear(Duration delay, Duration other) {
@@ -102,7 +118,7 @@ final class LatestPrices {
     }
 
     /** A later line replaces the price that waits. */
-    void discard(String symbol) {
+    private void discard(String symbol) {
         Waiting dropped = waiting.remove(symbol);
         if (dropped != null) {
             skip(symbol, dropped.line, SUPERSEDED);
@@ -116,6 +132,9 @@ final class LatestPrices {
     /** The price to decide on while the input has no more lines, or null. One that is unusually late waits for more. */
     Waiting next(boolean isInputOver) {
         for (Waiting each : waiting.values()) {
+            if (!isInputOver && each.line.time() == null && mayBacklogContinue()) {
+                continue;
+            }
             if (isInputOver
                     || isNear(each.delay, Duration.ZERO)
                     || isNear(each.delay, history(each.symbol).delay)
@@ -124,6 +143,13 @@ final class LatestPrices {
             }
         }
         return null;
+    }
+
+    /** A writer that starts again may pause within its backlog, and prices without times do not show where that ends. */
+    private boolean mayBacklogContinue() {
+        Instant now = clock.instant();
+        firstPauseAt = Objects.requireNonNullElse(firstPauseAt, now);
+        return skipped > 0 && now.isBefore(readAt.plus(QUIET)) && now.isBefore(firstPauseAt.plus(PAUSE));
     }
 
     /**
