@@ -267,7 +267,7 @@ final class FlowCheckCommandTest {
     void shouldNameAllThatHasNoEffectInACheckAndInARun() throws IOException {
         Path instruments = Files.writeString(
                 folder.resolve("instruments.csv"),
-                "symbol,price_decimals,tick_size,qty_decimals,lot_size,taker_fee,\nABC,0,1,0,1,25,7\n");
+                "symbol,price_decimals,tick_size,qty_decimals,lot_size,sector,\nABC,0,1,0,1,Banks,7\n");
         Files.writeString(flow, """
                 time_ns,action,symbol,cl_ord_id,side,type,price,qty,tif,stop
                 1,PHASE,ABC,,,CONTINUOUS,,,,
@@ -278,7 +278,7 @@ final class FlowCheckCommandTest {
                 6,MASS_CANCEL,ABC,,S,,,,,
                 """);
         String[] named = {
-            "ignored: taker_fee (did you mean taker_fee_ppm?), column 7 (it has no name)",
+            "ignored: sector, column 7 (it has no name)",
             "ignored: stop (did you mean stop_price?)",
             "column tif is ignored in REPLACE rows",
             "column qty is ignored in CANCEL rows",

@@ -52,6 +52,8 @@ public final class ClearingColumns {
             .toList();
 
     private static final String ASSET_EXPECTED = "the symbol of an earlier row of the kind ASSET";
+    private static final String NEEDS_ASSET =
+            "empty, since no row has the kind ASSET; to apply it, add such a row first, and name that asset in quote_asset";
     private static final Pattern TIER = Pattern.compile("([^/]+)/(\\d{1,7})/(\\d{1,7})");
 
     private final int quoteAsset = column("quote_asset");
@@ -62,8 +64,11 @@ public final class ClearingColumns {
     private final Instruments before;
     private final Set<String> passedOver = new LinkedHashSet<>();
 
-    /** A file without assets may have columns of these names for its own ends. So this fault waits for the first asset. */
+    /** A file without assets may name a quote and a base asset as labels. So this fault waits for the first asset. */
     private FlowFormatException firstFault;
+
+    /** The first fee, margin or other term that a file without assets cannot apply. */
+    private FlowFormatException unusedTerm;
 
     ClearingColumns(CsvRows rows, Instruments before) {
         this.rows = rows;
@@ -91,6 +96,10 @@ public final class ClearingColumns {
         BigDecimal size = statedMultiplier();
         for (String header : ALL_HEADERS) {
             if (!rows.isMissing(column(header)) && (size == null || column(header) != multiplier)) {
+                if (column(header) > baseAsset && unusedTerm == null) {
+                    unusedTerm = rows.unexpected(
+                            column(header), column(header) == multiplier ? "a decimal number above 0" : NEEDS_ASSET);
+                }
                 passedOver.add(header);
             }
         }
@@ -110,26 +119,17 @@ public final class ClearingColumns {
     void finish() throws FlowFormatException {
         if (before.hasAssets()) {
             checkEarlierRows();
-            SettlementColumns.HEADERS.forEach(this::warnOfSpelling);
+        } else if (unusedTerm != null) {
+            throw unusedTerm;
         } else {
             before.ignoredColumns(List.copyOf(passedOver));
         }
     }
 
-    /** A file for older rules may have a column of its own with a similar name, so this is no fault. */
-    private void warnOfSpelling(String header) {
-        try {
-            rows.checkSpelling(column(header));
-        } catch (FlowFormatException e) {
-            before.warn(e.getMessage());
-        }
-    }
-
     private void checkEarlierRows() throws FlowFormatException {
-        for (String header : HEADERS) {
+        for (String header : ALL_HEADERS) {
             rows.checkSpelling(column(header));
         }
-        rows.checkSpelling(column(PRICE_AGE));
         if (firstFault != null) {
             throw firstFault;
         }

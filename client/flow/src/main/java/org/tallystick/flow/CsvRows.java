@@ -8,6 +8,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
@@ -25,6 +27,7 @@ public final class CsvRows implements AutoCloseable {
     private static final long EXACT_IN_A_FLOAT = 1L << 53;
     private static final int USUAL_DECIMALS = 8;
     private static final int MAX_NUMBER_LENGTH = 100;
+    private static final Pattern NUMBER = Pattern.compile("\\s*[-+]?[.,]?\\d[\\d.,eE+-]*\\s*(%|bps?|ppm|x)?\\s*");
     private static final int MOST_NAMED = 100;
 
     private final RowSplitter rows;
@@ -97,6 +100,21 @@ public final class CsvRows implements AutoCloseable {
             if (!has(column) && TableStart.isAlmost(name, columns.get(column))) {
                 throw headerFault("column " + FlowFormatException.shown(name) + " is unknown; did you mean "
                         + columns.get(column) + "?");
+            }
+        }
+    }
+
+    /** Throws if an unknown column has values, and its name or its numbers suggest that they should take effect. */
+    void checkUnknownColumns(Predicate<String> isTerm, Predicate<String> isLabel) throws FlowFormatException {
+        for (String name : ignored) {
+            List<String> values = fieldsAhead(start.names().indexOf(name))
+                    .filter(text -> !text.isBlank())
+                    .toList();
+            boolean hasNumbers = values.stream().anyMatch(NUMBER.asMatchPredicate());
+            if (!values.isEmpty() && !isLabel.test(name) && (hasNumbers || isTerm.test(name))) {
+                throw headerFault(
+                        "column " + Spelling.withHint(name, columns) + " is unknown, so its values would have no"
+                                + " effect; correct its name, or begin the name with note if it is only a note");
             }
         }
     }

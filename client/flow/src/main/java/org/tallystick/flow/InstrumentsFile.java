@@ -40,6 +40,14 @@ public final class InstrumentsFile {
 
     private static final List<String> KINDS = List.of("SPOT", "SPREAD", "FUTURE", "PERPETUAL", "ASSET");
 
+    /** In the name of an unknown column that is meant to change a run. */
+    private static final Pattern TERM = Pattern.compile(
+            "(?i)fee|rebate|commission|maker|taker|margin|leverage|multipl|contract.?size|funding|tiers|quote|settle");
+
+    /** In the name of an unknown column whose numbers only describe an instrument. */
+    private static final Pattern LABEL = Pattern.compile(
+            "(?i)^(note|comment|remark|descr|#)|(^|[^a-z])(id|no|nr|number|code|row|index|isin|cusip|sedol|wkn|date)$");
+
     private static final Pattern FLOW_NAME = Pattern.compile("(.*[^/\\\\])\\.csv(\\.gz)?", Pattern.DOTALL);
     private static final Pattern ANY_NAME = Pattern.compile(
             "(.*[^/\\\\])\\.(csv|tsv|txt)(\\.(gz|zst|zip))?", Pattern.DOTALL | Pattern.CASE_INSENSITIVE);
@@ -77,6 +85,7 @@ public final class InstrumentsFile {
             for (int column = 0; column <= PRICE_BAND_PCT; column++) {
                 rows.checkSpelling(column);
             }
+            rows.checkUnknownColumns(TERM.asPredicate(), LABEL.asPredicate());
             Instruments instruments = new Instruments(List.of());
             rows.headerWarning().ifPresent(instruments::warn);
             ClearingColumns clearing = new ClearingColumns(rows, instruments);

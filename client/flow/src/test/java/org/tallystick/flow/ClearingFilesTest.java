@@ -111,6 +111,28 @@ class ClearingFilesTest {
     }
 
     @Test
+    void shouldStopAtTermsThatWouldHaveNoEffect() throws IOException {
+        String file = "symbol,price_decimals,tick_size,qty_decimals,lot_size,%s\nA,0,1,0,1,%s\n";
+        for (String[] each : new String[][] {
+            {"taker_fee", "2500", "did you mean taker_fee_ppm?"},
+            {"Gebuehr", "0.1%", "correct its name"},
+            {"fee_asset", "USD", "correct its name"},
+            {"taker_fee_ppm", "2500", "no row has the kind ASSET"},
+            {"initial_ppm", "100000", "no row has the kind ASSET"},
+            {"multiplier", "ten", "a decimal number"}
+        }) {
+            String message = assertThrows(
+                            FlowFormatException.class, () -> instruments(file.formatted(each[0], each[1])))
+                    .getMessage();
+            assertTrue(message.contains(each[0]) && message.contains(each[2]), message);
+        }
+        assertEquals(
+                1,
+                instruments(file.formatted("sector,security_id,note fee,taker_fee", "Banks,7,0.1,"))
+                        .count());
+    }
+
+    @Test
     void shouldWriteTheRowsOfMoneyAsTheyWereRead() throws IOException {
         assertWrittenAsRead(FLOW_HEADER + """
     1,DEPOSIT,USD,ann,,,,,92233720368547758.07,

@@ -60,10 +60,10 @@ final class SettlementColumnsTest {
     }
 
     @Test
-    void shouldWarnOfAMisspeltColumn() throws IOException {
-        String warnings =
-                read("PERPETUAL", "funding_intervall_ms", 1000).warnings().toString();
+    void shouldStopAtAMisspeltColumn() {
+        String message = assertThrows(FlowFormatException.class, () -> read("PERPETUAL", "funding_intervall_ms", 1000))
+                .getMessage();
 
-        assertTrue(warnings.contains("did you mean funding_interval_ms?"), warnings);
+        assertTrue(message.contains("did you mean funding_interval_ms?"), message);
     }
 }
