@@ -56,7 +56,8 @@ void putBasics(Codec& out, const Order& order, std::int64_t id) {
     require(order.type != OrdType::NULL_VALUE, "an order needs a type: limit, market, stop, ...");
     out.clOrdId(id).instrumentId(order.instrumentId).side(order.side).orderQty(order.quantity).ordType(order.type);
     out.price(order.price).stopPx(order.stopPx).displayQty(order.displayQty);
-    out.timeInForce(order.timeInForce).expireTime(order.expireTimeNs).flags().rawValue(order.flags);
+    out.timeInForce(order.timeInForce == TimeInForce::NULL_VALUE ? TimeInForce::DAY : order.timeInForce);
+    out.expireTime(order.expireTimeNs).flags().rawValue(order.flags);
 }
 
 void putEntry(entry::OrderEntry out, const Order& order, std::int64_t id) {
@@ -146,12 +147,29 @@ Sent Commands::send(const Order& order) {
     return sendWithId(out.message(), out.clOrdId());
 }
 
+std::optional<Order> Commands::legOf(const Order& parent, Order leg) {
+    if (leg.timeInForce == TimeInForce::NULL_VALUE) {
+        leg.goodTillCancel();
+    }
+    if (leg.statesReduceOnly || OrderFlags::reduceOnly(leg.flags)) {
+        return leg;
+    }
+    require(!OrderFlags::reduceOnly(parent.flags),
+            "the legs of a reduce-only entry would open the position again: call reduceOnly(false) for each");
+    const auto isTaken = takesReduceOnly(leg.instrumentId);
+    return isTaken ? std::optional(leg.reduceOnly(*isTaken)) : std::nullopt;
+}
+
 Sent Commands::sendPair(const Order& first, const Order& second, Link link) {
-    return sendEntries<entry::NewOrderPair>({&first, &second}, link);
+    const auto other = link == Link::ONE_TRIGGERS_OTHER ? legOf(first, second) : second;
+    return other ? sendEntries<entry::NewOrderPair>({&first, &*other}, link) : Sent{Sent::Status::BACK_PRESSURED};
 }
 
 Sent Commands::sendBracket(const Order& parent, const Order& takeProfit, const Order& stopLoss, Link link) {
-    return sendEntries<entry::NewOrderBracket>({&parent, &takeProfit, &stopLoss}, link);
+    const auto profit = legOf(parent, takeProfit);
+    const auto stop = legOf(parent, stopLoss);
+    return profit && stop ? sendEntries<entry::NewOrderBracket>({&parent, &*profit, &*stop}, link)
+                          : Sent{Sent::Status::BACK_PRESSURED};
 }
 
 Sent Commands::cancel(const OrderRef& order) {

@@ -281,6 +281,7 @@ void Dialog::onEstablishmentAck(const Message& message) {
     }
     establishedSeq_ = checkedSeq(ack.nextReportSeq());
     areReportsCounted_ = message.version() >= COUNTING_ACK_VERSION;
+    derivatives_.onAttached(ack.maxRowCount() != entry::EstablishmentAck::maxRowCountNullValue());
     isPreludeDue_ = false;
     const bool takesBundles = ack.maxBundleCount() != entry::EstablishmentAck::maxBundleCountNullValue();
     outbox_.acknowledgeBelow(ack.nextClientSeq());
@@ -433,6 +434,7 @@ void Dialog::deliver(const Message& report) {
         progressAt_ = wire_.now();
     }
     if (!isCompared) {
+        derivatives_.onReport(header.clientSeq(), report);
         reports_.deliver(listener_, report, [&] {
             restart_.advance(++point_.nextReportSeq, header.logPosition(), header.transactTime());
         });

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "derivatives.h"
 #include "outbox.h"
 #include "recovery.h"
 #include "reports.h"
@@ -32,6 +33,8 @@ public:
     void end(const Ending& ending);
 
     bool isEstablished() const { return isAttached() && !isCatchingUp_; }
+    bool takesCommands() const { return isEstablished() && !isClosing_; }
+    Derivatives& derivatives() { return derivatives_; }
     const Ending* ending() const { return state_ == State::ENDED ? &ending_ : nullptr; }
     const Outbox& outbox() const { return outbox_; }
     const ResumePoint& resumePoint() const { return point_; }
@@ -75,6 +78,7 @@ private:
     SessionListener& listener_;
     Outbox outbox_;
     Reports reports_;
+    Derivatives derivatives_;
     Recovery recovery_;
     ResumePoint point_;
     Restart restart_;

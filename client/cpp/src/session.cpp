@@ -147,6 +147,13 @@ Sent Session::sendRaw(const Message& message) {
     return sent;
 }
 
+std::optional<bool> Session::takesReduceOnly(Id instrumentId) {
+    // Any answer will do for a bracket that is not taken anyway.
+    return parts_->dialog.takesCommands()
+               ? parts_->dialog.derivatives().find(instrumentId, *this, parts_->dialog.outbox().firstSeq())
+               : true;
+}
+
 void Session::beginBundle() {
     parts_->isBundling = true;
 }

@@ -53,10 +53,18 @@ struct Tour final : LiveClient {
             check(session.send(order.id(++id)).status == Sent::Status::OK);
         }
         done(session.sendPair(sell(5).limit(10500).id(30), sell(5).stop(9000).id(31)));
-        done(
-            session.sendPair(buy(5).limit(9400).id(32), sell(5).limit(10600).id(33).algo(8), Link::ONE_TRIGGERS_OTHER));
-        done(session.sendBracket(buy(6).limit(9300).id(34), sell(6).limit(10700).id(35), sell(6).stop(9100).id(36),
-                                 Link::ONE_REDUCES_OTHER));
+        const auto sendWithLeg = [&] {
+            return session.sendPair(buy(5).limit(9400).id(32), sell(5).limit(10600).id(33).algo(8),
+                                    Link::ONE_TRIGGERS_OTHER);
+        };
+        check(sendWithLeg().status == Sent::Status::BACK_PRESSURED);
+        settle();
+        done(sendWithLeg());
+        done(session.sendBracket(buy(6).limit(9300).id(34), sell(6).limit(10700).id(35).day(),
+                                 sell(6).stop(9100).id(36), Link::ONE_REDUCES_OTHER));
+        check(throws<std::invalid_argument>([&] {
+            return session.sendBracket(buy(1).market().reduceOnly(), sell(1).limit(10700), sell(1).stop(9100));
+        }));
         const Quote quote{instrument, 9890, 7, 10110, 8};
         done(session.massQuote({account, &quote, 1, true, false, 40}));
     }

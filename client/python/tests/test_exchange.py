@@ -290,8 +290,8 @@ def test_guards_a_derivative_and_reports_a_liquidation(me, operator):
     with pytest.raises(Refused, match="LIMIT_EXCEEDED"):
         operator.sell("GAP", 11, limit=100)
     operator.sell("GAP", 10, limit=100)
-    (stop,) = me.buy("GAP", 10, limit=100, stop_loss={"stop_price": 80, "reduce_only": True, "on_mark": True}).linked
-    assert (stop.reduce_only, stop.on_mark) == (True, True)
+    (stop,) = me.buy("GAP", 10, limit=100, stop_loss={"stop_price": 80, "on_mark": True}).linked
+    assert (stop.time_in_force, stop.reduce_only, stop.on_mark) == ("GTC", True, True)
 
     with pytest.raises(Refused, match="PRICE_JUMP"):
         operator.set_mark("GAP", 94)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <initializer_list>
+#include <optional>
 
 #include "tallystick/message.h"
 #include "tallystick/order.h"
@@ -16,7 +17,7 @@ struct [[nodiscard]] Sent {
         NOT_ESTABLISHED,
         /// Too much is unanswered, or is being resent. Cancels have a reserve.
         WINDOW_FULL,
-        /// The gateway does not read.
+        /// The gateway does not read, or a bracket waits for its instrument's kind.
         BACK_PRESSURED,
         /// The session is closing or has ended.
         CLOSED
@@ -42,6 +43,8 @@ public:
     Sent send(const Order& order);
     /// Ids that the session chooses for linked orders are consecutive.
     Sent sendPair(const Order& first, const Order& second, Link link = Link::ONE_CANCELS_OTHER);
+    /// Legs that state nothing are good till cancelled, and reduce-only in a derivative. The session first has to ask
+    /// whether the instrument is one, and returns BACK_PRESSURED until it knows. The same holds for ONE_TRIGGERS_OTHER.
     Sent sendBracket(const Order& parent, const Order& takeProfit, const Order& stopLoss,
                      Link link = Link::ONE_CANCELS_OTHER);
     Sent cancel(const OrderRef& order);
@@ -69,7 +72,12 @@ public:
     virtual Id sessionId() const = 0;
     virtual Seq nextClientSeq() const = 0;
 
+protected:
+    /// Whether reduce-only orders can rest in an instrument. Empty while that is not known.
+    virtual std::optional<bool> takesReduceOnly(Id /*instrumentId*/) { return false; }
+
 private:
+    std::optional<Order> legOf(const Order& parent, Order leg);
     template <class Codec>
     Sent sendEntries(std::initializer_list<const Order*> orders, Link link);
     Sent change(ChangeKind::Value kind, const OrderRef& order, const Replacement& terms);

@@ -21,7 +21,8 @@ struct Order {
     Side::Value side = Side::NULL_VALUE;
     Quantity quantity = ABSENT;
     OrdType::Value type = OrdType::NULL_VALUE;
-    TimeInForce::Value timeInForce = TimeInForce::DAY;
+    /// If absent, it is DAY, and GTC for a leg of a bracket.
+    TimeInForce::Value timeInForce = TimeInForce::NULL_VALUE;
     /// If absent, it is derived from the session's id and the message's number, and so unique across restarts.
     std::int64_t clOrdId = ABSENT;
     /// A text id of up to 36 characters. It must stay valid until the order is sent.
@@ -42,6 +43,8 @@ struct Order {
     std::int64_t algoId = ABSENT;
     /// The bits of OrderFlags.
     std::uint8_t flags = 0;
+    /// Whether reduceOnly() was called. If not, a leg of a bracket is reduce-only in a derivative.
+    bool statesReduceOnly = false;
 
     static Order buy(Id account, Id instrument, Quantity size) { return {account, instrument, Side::BUY, size}; }
     static Order sell(Id account, Id instrument, Quantity size) { return {account, instrument, Side::SELL, size}; }
@@ -59,6 +62,7 @@ struct Order {
     Order& whenAtOrBelow(Price trigger) { return stop(trigger).set(type, OrdType::DARK_BELOW); }
     Order& offset(std::int64_t ticks) { return set(pegOffset, ticks); }
 
+    Order& day() { return set(timeInForce, TimeInForce::DAY); }
     Order& goodTillCancel() { return set(timeInForce, TimeInForce::GTC); }
     Order& goodTill(std::int64_t timeNs) { return set(expireTimeNs, timeNs).set(timeInForce, TimeInForce::GTD); }
     Order& immediateOrCancel() { return set(timeInForce, TimeInForce::IOC); }
@@ -73,7 +77,9 @@ struct Order {
     /// Makes it an iceberg.
     Order& display(Quantity size) { return set(displayQty, size); }
     Order& postOnly() { return set(flags, OrderFlags::postOnly(flags, true)); }
-    Order& reduceOnly() { return set(flags, OrderFlags::reduceOnly(flags, true)); }
+    Order& reduceOnly(bool isOn = true) {
+        return set(statesReduceOnly, true).set(flags, OrderFlags::reduceOnly(flags, isOn));
+    }
     Order& shortSale() { return set(flags, OrderFlags::shortSale(flags, true)); }
     Order& onMark() { return set(flags, OrderFlags::onMark(flags, true)); }
     /// Market maker protection counts its fills, and cancels it. This and the next need version 5 of the rules.

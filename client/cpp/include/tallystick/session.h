@@ -58,6 +58,8 @@ public:
     const std::optional<RestartPoint>& restartPoint() const;
 
 private:
+    std::optional<bool> takesReduceOnly(Id instrumentId) override;
+
     struct Parts;
     std::unique_ptr<Parts> parts_;
 };

@@ -6,7 +6,7 @@ import difflib
 from collections.abc import Mapping
 from typing import Any, Literal, TypedDict
 
-from .values import Number, Time, time_text, to_json
+from .values import Number, Time, expiry_text, to_json
 
 Side = Literal["buy", "sell", "sell_short"]
 OrderType = Literal["limit", "market", "market_to_limit", "stop", "stop_limit", "trailing_stop", "pegged", "dark"]
@@ -117,5 +117,5 @@ def _checked(terms: Mapping[str, Any], kind: type) -> dict[str, Any]:
                 raise TypeError(f"{name} takes a dict, like {{'limit': '10.50'}} or {{'stop_price': '9.50'}}")
             fields[name] = _checked(value, Leg)
         elif name == "expire_time":
-            fields[name] = time_text(value)
+            fields[name] = expiry_text(value)
     return fields

@@ -16,6 +16,7 @@ Time = datetime | date | str
 """A time without a zone is in UTC. A date is its midnight."""
 
 _MOST_DIGITS = 60
+_DATE = re.compile(r"\d{4}-\d\d-\d\d")
 _FRACTION = re.compile(r"(?<=:\d\d)\.(\d+)")
 
 
@@ -50,6 +51,11 @@ def time_text(value: Time) -> str:
     time = to_time(value)
     fraction = _FRACTION.search(value if isinstance(value, str) else time.isoformat())
     return f"{time:%Y-%m-%dT%H:%M:%S}{fraction[0] if fraction else ''}Z"
+
+
+def expiry_text(value: Time) -> str:
+    """Returns an order's expiry as the API reads it. A date stays a date, so that it follows the calendar."""
+    return str(value).strip() if _DATE.fullmatch(str(value).strip()) else time_text(value)
 
 
 def time_ns(value: Time) -> int:

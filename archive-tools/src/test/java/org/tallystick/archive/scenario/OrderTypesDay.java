@@ -116,9 +116,11 @@ public final class OrderTypesDay {
         bob().buy(5)
                 .limit(900)
                 .takeProfit(950)
+                .timeInForce(TimeInForce.DAY)
                 .id(3)
                 .sell(4)
                 .stopLoss(850)
+                .timeInForce(TimeInForce.DAY)
                 .id(4)
                 .send();
     }
@@ -146,9 +148,11 @@ public final class OrderTypesDay {
                 .buy(10)
                 .limit(1000)
                 .takeProfit(1020)
+                .timeInForce(TimeInForce.DAY)
                 .id(5)
                 .text("profit")
                 .stopLoss(980)
+                .timeInForce(TimeInForce.DAY)
                 .id(6)
                 .text("loss")
                 .send();

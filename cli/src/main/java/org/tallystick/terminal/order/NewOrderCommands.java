@@ -166,8 +166,7 @@ final class NewOrderCommands {
                         "\nThe take-profit must be beyond the entry's price on the side of profit, and the stop on the side of loss.";
             } else if (reason == RejectReason.NOT_REDUCING) {
                 hint = "\nThe position of " + account().label() + " in " + instrument.symbol() + " is "
-                        + position(instrument).toPlainString() + "."
-                        + (phrase.isBracket() ? " For a bracket that opens one, say 'reduce-only-legs'." : "");
+                        + position(instrument).toPlainString() + ".";
             } else if (reason == RejectReason.STALE_PRICE) {
                 hint = "\n'tally instrument list' shows which derivative is stale.";
             }
@@ -192,7 +191,7 @@ final class NewOrderCommands {
                 "  tally order buy 100 ABC at 10 take-profit 11 stop-loss 9.50",
                 "  tally order buy 100 ABC at 10 take-profit 11 stop-loss 9 link one-reduces-other",
                 "  tally order buy 100 ABC at 10 stop-loss-trail 0.50",
-                "  tally order buy 2 GOLD at 2400 stop-loss 2300 on-mark reduce-only-legs"
+                "  tally order buy 2 GOLD at 2400 stop-loss 2300 on-mark"
             })
     static final class Buy extends Entering {
         @Override

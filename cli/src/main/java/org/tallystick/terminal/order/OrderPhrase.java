@@ -48,6 +48,8 @@ final class OrderPhrase {
     private static final String LINK = "link";
     private static final String REDUCE_ONLY = "reduce-only";
     private static final String REDUCE_ONLY_LEGS = "reduce-only-legs";
+    private static final String DAY_LEGS = "day-legs";
+    private static final String OPENING_LEGS = "opening-legs";
     private static final String MMP = "mmp";
     private static final String KEEP = "keep-on-disconnect";
     private static final String ON_MARK = "on-mark";
@@ -57,7 +59,7 @@ final class OrderPhrase {
     private static final List<String> TIMES =
             List.of("day", "gtc", "ioc", "fok", "at-the-opening", "at-the-close", "until");
     private static final List<String> BRACKET =
-            List.of(TAKE_PROFIT, STOP_LOSS, STOP_LOSS_LIMIT, STOP_LOSS_TRAIL, REDUCE_ONLY_LEGS);
+            List.of(TAKE_PROFIT, STOP_LOSS, STOP_LOSS_LIMIT, STOP_LOSS_TRAIL, REDUCE_ONLY_LEGS, DAY_LEGS, OPENING_LEGS);
 
     private final Deque<String> words;
     private final String symbol;
@@ -86,7 +88,15 @@ final class OrderPhrase {
                 put(first, OrderTerm.of(LINK), link);
             }
         }
-        require(!has(REDUCE_ONLY_LEGS) || isBracket(), "'reduce-only-legs' needs 'take-profit' or 'stop-loss'");
+        among(first, List.of(REDUCE_ONLY_LEGS, DAY_LEGS, OPENING_LEGS))
+                .forEach(term -> require(isBracket(), "'" + term + "' needs 'take-profit' or 'stop-loss'"));
+        require(
+                !has(REDUCE_ONLY_LEGS) || !has(OPENING_LEGS),
+                "'reduce-only-legs' and 'opening-legs' cannot be combined");
+        require(
+                !isBracket() || !has(REDUCE_ONLY) || has(OPENING_LEGS) || has(REDUCE_ONLY_LEGS),
+                "The legs of a reduce-only entry would open the position again. Say 'opening-legs' if you want that."
+                        + " The legs of any other entry are reduce-only by themselves");
         require(!has(STOP_LOSS_LIMIT) || has(STOP_LOSS), "'stop-loss-limit' needs 'stop-loss'");
         require(
                 !has(STOP_LOSS_LIMIT) || !has(STOP_LOSS_TRAIL),
@@ -97,7 +107,7 @@ final class OrderPhrase {
                 "'link one-cancels-other' needs both take-profit and stop-loss, and a stop that does not trail");
     }
 
-    boolean isBracket() {
+    private boolean isBracket() {
         return has(TAKE_PROFIT) || hasStopLeg();
     }
 
@@ -265,11 +275,8 @@ final class OrderPhrase {
         if (second != null) {
             write(second, order.or(), instrument, nowNs);
         }
-        int legFlags = (has(REDUCE_ONLY_LEGS) ? ExchangeCommands.REDUCE_ONLY : 0)
-                | (has(KEEP) ? ExchangeCommands.KEEP_ON_DISCONNECT : 0);
         if (has(TAKE_PROFIT)) {
-            order.takeProfit(Amounts.price(instrument, first.terms.get(TAKE_PROFIT)))
-                    .flags(legFlags);
+            writeLegTerms(order.takeProfit(Amounts.price(instrument, first.terms.get(TAKE_PROFIT))));
         }
         if (has(STOP_LOSS_TRAIL)) {
             String distance = first.terms.get(STOP_LOSS_TRAIL);
@@ -281,12 +288,24 @@ final class OrderPhrase {
             order.stopLoss(Amounts.price(instrument, first.terms.get(STOP_LOSS)));
         }
         if (hasStopLeg()) {
-            order.flags(legFlags | (has(ON_MARK) ? ExchangeCommands.ON_MARK : 0));
+            writeLegTerms(has(ON_MARK) ? order.onMark() : order);
         }
         if (has(STOP_LOSS_LIMIT)) {
             order.limit(Amounts.price(instrument, first.terms.get(STOP_LOSS_LIMIT)));
         }
         return order;
+    }
+
+    private void writeLegTerms(OrderBuilder leg) {
+        if (has(REDUCE_ONLY_LEGS) || has(OPENING_LEGS)) {
+            leg.reduceOnly(has(REDUCE_ONLY_LEGS));
+        }
+        if (has(DAY_LEGS)) {
+            leg.timeInForce(TimeInForce.DAY);
+        }
+        if (has(KEEP)) {
+            leg.keepOnDisconnect();
+        }
     }
 
     private static TrailUnit trailUnit(String distance) {
@@ -344,6 +363,8 @@ final class OrderPhrase {
                     SHORT,
                     REDUCE_ONLY,
                     REDUCE_ONLY_LEGS,
+                    DAY_LEGS,
+                    OPENING_LEGS,
                     ON_MARK,
                     TAKE_PROFIT,
                     STOP_LOSS,

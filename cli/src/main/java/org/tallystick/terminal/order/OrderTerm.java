@@ -61,7 +61,13 @@ public final class OrderTerm {
             special("stop-loss", "PRICE", "or at this stop,"),
             special("stop-loss-limit", "PRICE", "which may have a limit,"),
             special("stop-loss-trail", "DISTANCE", "or trail from the first fill on; then one leg reduces the other."),
-            special("reduce-only-legs", null, "Take-profit and stop-loss are reduce-only, and the entry is not."),
+            special("day-legs", null, "Take-profit and stop-loss expire at the close. Default: good till cancelled."),
+            special(
+                    "opening-legs",
+                    null,
+                    "Take-profit and stop-loss may open a position. Default: reduce-only in a derivative."),
+            // Asks for the default, so the help leaves it out.
+            special("reduce-only-legs", null, ""),
             plain(DataDictionary.field("contingencyType")),
             plain(DataDictionary.field("selfTradePrevention")),
             plain(DataDictionary.field("selfTradeGroup")),
@@ -147,7 +153,8 @@ public final class OrderTerm {
                 String[] names = Stream.concat(Stream.of(term.toString()), term.otherWords.stream())
                         .map(word -> "--" + word)
                         .toArray(String[]::new);
-                OptionSpec.Builder option = OptionSpec.builder(names).description(term.description);
+                OptionSpec.Builder option =
+                        OptionSpec.builder(names).description(term.description).hidden(term.description.isEmpty());
                 mixin.addOption((term.label == null
                                 ? option.type(boolean.class)
                                 : option.type(String.class).paramLabel(term.label))

@@ -262,8 +262,13 @@ final class MoneyCommandsTest {
         addPerpetual("TEA");
         String bracket = "buy 4 TEA at 100 take-profit 110 stop-loss 96 on-mark --as VAL ";
         seat.type("sell 9 TEA at 100 --as MAKER", "buy 9 TEA at 99 --as MAKER").done();
-        seat.type(bracket + "reduce-only").fails(FAILED, "is 0.", "say 'reduce-only-legs'");
-        seat.type(bracket + "reduce-only-legs").says("at 110.0 reduce-only", "stop 96.0 on-mark reduce-only");
+        seat.type("sell 1 TEA at 100 reduce-only --as VAL").fails(FAILED, "is 0.");
+        seat.type(bracket + "reduce-only").fails(USAGE, "would open the position again", "'opening-legs'");
+        Typed stated = seat.type("buy 1 TEA at 50 stop-loss 40 day-legs opening-legs --as VAL");
+        assertFalse(stated.done().matches("(?s).*(gtc|reduce-only).*"), stated::toString);
+        seat.type("buy 1 TEA at 50 stop-loss 40 reduce-only-legs --as VAL").says("one-triggers-other gtc reduce-only");
+        seat.type("cancel all --as VAL").done();
+        seat.type(bracket).says("at 110.0 gtc reduce-only", "stop 96.0 gtc on-mark reduce-only");
         seat.type("close 1 TEA --as VAL").says("shrank with the position to 3 open");
         seat.type("close TEA --as VAL").says("cancelled");
         assertEquals(0, seat.type("open --as VAL --json").json().get("orders").size());
@@ -308,7 +313,7 @@ final class MoneyCommandsTest {
         seat.type("instrument add SOY --future --quote EUR --tick 1 --margin 10/5 --index 100 --protect")
                 .done();
         Path file = Files.writeString(files.resolve("prices.csv"), "SOY,10\nSOY,101\nSOY,150\n");
-        Typed feed = seat.type("money feed --json " + file).fails(FAILED, "line 1:", "would pass is 111");
+        Typed feed = seat.type("money feed --replay --json " + file).fails(FAILED, "line 1:", "would pass is 111");
         assertEquals("PRICE_JUMP 1 2", feed.text(CODE) + " " + feed.text("/sent") + " " + feed.text("/heldPrices"));
         for (String list : List.of("instrument list", "instrument protections", "instrument show SOY", "money books")) {
             seat.type(list, list + " --json").says("stale, index 150 held", "\"heldPrice\":\"150\"");
@@ -386,15 +391,15 @@ final class MoneyCommandsTest {
     void shouldFeedAFileAndNameItsBadLines() throws IOException {
         addPerpetual("TIN");
         Path file = Files.writeString(files.resolve("prices.csv"), "TIN,101\nLEAD,1\nTIN,0\nTIN,102.2\n103\n");
-        Typed exact = seat.type("money feed " + file)
+        Typed exact = seat.type("money feed --replay " + file)
                 .fails(FAILED, "line 2: There is no instrument", "line 3:", "102.0 or 102.5", "line 5:");
         assertEquals("1 price sent, 4 bad lines\n", exact.out());
-        Typed rounded = seat.type("money feed " + file + " --round --symbol TIN --set mark,index");
+        Typed rounded = seat.type("money feed --replay " + file + " --round --symbol TIN --set mark,index");
         assertEquals("3 prices sent, 1 rounded, 2 bad lines\n", rounded.out());
         seat.type("book TIN --once").says("mark 103.0  index 103.0");
         assertEquals(
                 "NOT_AUTHORIZED",
-                seat.type("money feed " + file + " --as MAKER --json").text(CODE));
+                seat.type("money feed --replay " + file + " --as MAKER --json").text(CODE));
         seat.type("money feed " + Files.writeString(file, "")).fails(FAILED, "no price");
         seat.type("money feed -").fails(USAGE, "name a file");
     }
@@ -433,6 +438,8 @@ final class MoneyCommandsTest {
                 file, old + Instant.now() + ",LIME,101\n" + Instant.now().minusSeconds(5) + ",LIME,93\n");
         seat.type("money feed " + file, "book LIME --once").says("1 price sent, 2 skipped as old", "index 101.0");
         seat.type("money feed --replay " + file, "book LIME --once").says("3 prices sent", "index 93.0");
+        Files.writeString(file, "LIME,101\nLIME,80\nLIME,94\n");
+        seat.type("money feed " + file, "book LIME --once").says("1 price sent, 2 skipped as old", "index 94.0");
     }
 
     @Test
@@ -529,8 +536,8 @@ final class MoneyCommandsTest {
         seat.type("instrument add YAM --future --quote EUR --tick 1 --margin 10/5 --index 100 --protect")
                 .done();
         Path file = Files.writeString(files.resolve("prices.csv"), "YAM,101\n".repeat(500));
-        CompletableFuture<Typed> feed =
-                CompletableFuture.supplyAsync(() -> seat.alone("money feed " + file), task -> new Thread(task).start());
+        CompletableFuture<Typed> feed = CompletableFuture.supplyAsync(
+                () -> seat.alone("money feed --replay " + file), task -> new Thread(task).start());
         Polling.await(() -> "101".equals(seat.type("money guard YAM 10 --json").text("/clearing/index")));
         seat.type("money final YAM 50 --confirm", "instrument show YAM --json")
                 .says("\"mark\":\"50\"", "\"expired\":true");

@@ -8,6 +8,7 @@ import org.tallystick.client.order.MassCancelBuilder;
 import org.tallystick.client.order.MessageSender;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.client.order.QuoteBuilder;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.entry.NewOrderSingleEncoder;
 import org.tallystick.codecs.entry.OrderCancelReplaceRequestEncoder;
 import org.tallystick.codecs.entry.OrderCancelRequestEncoder;
@@ -71,6 +72,17 @@ public abstract class ExchangeCommands extends AdminRequests {
         public long send(MessageEncoderFlyweight message) {
             return ExchangeCommands.this.send(message);
         }
+
+        @Override
+        public boolean knowsDerivatives() {
+            return ExchangeCommands.this.knowsDerivatives();
+        }
+    }
+
+    /** {@return whether the messages pass through a session, which settles {@link OrderBuilder#REDUCES_BY_DEFAULT}} */
+    @InternalApi
+    protected boolean knowsDerivatives() {
+        return false;
     }
 
     /**

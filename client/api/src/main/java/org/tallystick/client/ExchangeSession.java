@@ -360,7 +360,25 @@ public final class ExchangeSession extends ExchangeCommands {
                 || dialog.isResending() && Urgency.of(buffer(), offset, length) == Urgency.NONE) {
             return WINDOW_FULL;
         }
+        int unknownId = dialog.legDefaults().apply(buffer(), offset);
+        if (unknownId != 0) {
+            return askForClearing(unknownId);
+        }
         return trailer == null ? dialog.send(offset, length) : sendWithTrailer(offset, length);
+    }
+
+    /** The key or number of a request stays with its bracket. */
+    private long askForClearing(int instrumentId) {
+        UnsafeBuffer ofBracket = trailer;
+        trailer = null;
+        long result = dialog.legDefaults().ask(this, instrumentId);
+        trailer = ofBracket;
+        return result;
+    }
+
+    @Override
+    protected boolean knowsDerivatives() {
+        return true;
     }
 
     private long sendWithTrailer(int offset, int length) {

@@ -59,14 +59,16 @@ final class IncomingReports {
     private final RequestRepeatedDecoder requestRepeated = new RequestRepeatedDecoder();
     private final MassQuoteReportDecoder massQuoteReport = new MassQuoteReportDecoder();
     private final MassCancelReportDecoder cancelReport = new MassCancelReportDecoder();
+    private final LegDefaults legDefaults;
     private long nextSeq;
     private int losses;
     private boolean isMissing;
     private boolean isRequestDue;
 
-    IncomingReports(long nextSeq, SessionListener listener) {
+    IncomingReports(long nextSeq, SessionListener listener, LegDefaults legDefaults) {
         this.nextSeq = nextSeq;
         this.listener = listener;
+        this.legDefaults = legDefaults;
     }
 
     /** Number of the next report that the exchange should send; 0 before it is known. */
@@ -144,6 +146,9 @@ final class IncomingReports {
 
     /** Hands a report to the listener, each kind to its own method. */
     void deliver(DirectBuffer buffer, int offset, int templateId) {
+        if (legDefaults.onReport(buffer, offset, templateId)) {
+            return;
+        }
         switch (templateId) {
             case ExecutionReportDecoder.TEMPLATE_ID ->
                 listener.onExecutionReport(executionReport.wrapAndApplyHeader(buffer, offset, header));

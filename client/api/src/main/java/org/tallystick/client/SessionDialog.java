@@ -44,6 +44,7 @@ final class SessionDialog {
     private final SessionMessages messages;
     private final UnacknowledgedMessages unacknowledged;
     private final Resending resending;
+    private final LegDefaults legDefaults = new LegDefaults();
     private final IncomingReports reports;
     private final ReportDelivery delivery;
     /** By the number of their first event. */
@@ -93,9 +94,13 @@ final class SessionDialog {
                 listener,
                 config.maxAge().toNanos(),
                 seq -> observer.onGivenUp(seq, unacknowledged.isUnsupported(seq)));
-        this.reports = new IncomingReports(config.fromReportSeq(), listener);
+        this.reports = new IncomingReports(config.fromReportSeq(), listener, legDefaults);
         this.delivery = new ReportDelivery(this, reports, listener);
         this.deadlineNs = connection.nowNs() + retryAfterNs;
+    }
+
+    LegDefaults legDefaults() {
+        return legDefaults;
     }
 
     Resending resending() {
@@ -449,10 +454,10 @@ final class SessionDialog {
         isConnectionLost = false;
         reports.onAttaching();
         progress();
+        boolean hasVersion4 = ack.maxRowCount() != EstablishmentAckDecoder.maxRowCountNullValue();
+        legDefaults.onAttached(hasVersion4);
         connection.onBundlesTaken(
-                ack.maxBundleCount() != EstablishmentAckDecoder.maxBundleCountNullValue(),
-                ack.maxRowCount() != EstablishmentAckDecoder.maxRowCountNullValue(),
-                hasVersion5);
+                ack.maxBundleCount() != EstablishmentAckDecoder.maxBundleCountNullValue(), hasVersion4, hasVersion5);
         connection.onEstablished(this);
         delivery.onEstablished(ack.nextReportSeq(), ack.oldestReportSeq(), hasVersion5);
         if (isBack) {

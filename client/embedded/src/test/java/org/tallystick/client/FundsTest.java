@@ -33,11 +33,13 @@ import org.tallystick.client.trading.TraderListener;
 import org.tallystick.client.trading.TradingException;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.MarginTerms;
+import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.PayoutSource;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.node.Durability;
@@ -77,6 +79,44 @@ class FundsTest {
         Trader trader = market.trader(name);
         treasury.deposit(asset, trader.funds().accountId(), new BigDecimal(amount), ONCE);
         return trader;
+    }
+
+    @Test
+    void shouldLetLegsLastAsLongAsThePositionUnlessTheyStateOtherwise() {
+        String future = "LEGS";
+        market.instrument(
+                future,
+                ClearingTerms.derivative(
+                        ClearingKind.FUTURE,
+                        market.asset("CHF", 2).id(),
+                        0,
+                        0,
+                        List.of(new ClearingTerms.Tier(0, 100_000, 50_000))));
+        treasury.mark(future, BigDecimal.TEN);
+        Trader lea = funded("LEA", "CHF", "1000");
+
+        long entry = lea.order(future)
+                .buy(1)
+                .limit(10_00)
+                .takeProfit(11_00)
+                .timeInForce(TimeInForce.DAY)
+                .reduceOnly(false)
+                .stopLoss(9_00)
+                .send();
+        lea.await(() -> lea.dialog(entry + 2).isPlaced());
+
+        ExecutionReportDecoder profit = lea.dialog(entry + 1).report();
+        assertEquals("DAY false", text(profit.timeInForce(), profit.flags().reduceOnly()));
+        ExecutionReportDecoder stop = lea.dialog(entry + 2).report();
+        assertEquals("GTC true", text(stop.timeInForce(), stop.flags().reduceOnly()));
+        assertThrows(
+                IllegalStateException.class,
+                () -> lea.order(future)
+                        .sell(1)
+                        .market()
+                        .reduceOnly()
+                        .stopLoss(11_00)
+                        .send());
     }
 
     @Test

@@ -70,6 +70,10 @@ class OrderBuildersTest implements SessionListener {
         session.order(ABC).buy(10).limit(98).send();
         session.order(ABC).sell(10).limit(104).send();
         trade(100);
+        assertEquals(
+                ExchangeSession.BACK_PRESSURED,
+                session.order(ABC).buy(1).limit(99).takeProfit(110).send(),
+                "the session first asks whether ABC is a derivative");
         heard();
     }
 

@@ -288,6 +288,20 @@ final class ProtectionTest {
 
         operator.post(asset + "/admin/schedule", "{'calendar':'days'}").ok();
         assertEquals("days SCHEDULE", trader.get(asset).text("calendar", "nextPhase/reason"));
+
+        operator.post(asset + "/admin/phase", "{'phase':'continuous'}");
+        String date = after.substring(0, 10);
+        String order = "{'side':'buy','type':'limit','qty':1,'limit':9,'expireTime':'%s'}";
+        String make = asset + "/orders/makeOrder";
+        assertEquals(
+                Instant.parse(date + "T17:00:00Z"),
+                Instant.parse(trader.post(make, order.formatted(date))
+                        .ok()
+                        .get("expireTime")
+                        .asText()));
+        assertEquals(
+                "400 BAD_VALUE expireTime",
+                trader.post(make, order.formatted("2200-01-01")).error());
     }
 
     @Test

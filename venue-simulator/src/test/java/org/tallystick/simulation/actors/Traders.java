@@ -203,8 +203,10 @@ public final class Traders extends Generators {
                         turn,
                         sided(session.order(turn.id()), isBuy, turn.quantity()).limit(turn.price(2)))
                 .takeProfit(turn.priceAt(away))
+                .reduceOnly(false)
                 .id(clients.newClOrdId());
         (turn.dice.oneIn(3) ? entry.trailingStopLoss(3, TrailUnit.TICKS) : entry.stopLoss(turn.priceAt(-away)))
+                .reduceOnly(false)
                 .id(clients.newClOrdId())
                 .send();
     }

@@ -19,4 +19,9 @@ public interface MessageSender {
      * @return clientSeq or a negative result
      */
     long send(MessageEncoderFlyweight message);
+
+    /** {@return whether the sender settles {@link OrderBuilder#REDUCES_BY_DEFAULT}} Otherwise a builder leaves that flag out. */
+    default boolean knowsDerivatives() {
+        return false;
+    }
 }

@@ -43,6 +43,9 @@ import org.tallystick.codecs.types.TrailUnit;
  * <p>A session has one builder and allocates nothing for an order. Its next {@code order} begins anew.
  */
 public final class OrderBuilder {
+    /** For the library: marks a leg that is to be reduce-only in a derivative. The session replaces this flag, so the exchange never sees it. */
+    public static final int REDUCES_BY_DEFAULT = 0x80;
+
     private static final long ABSENT = Long.MIN_VALUE;
     private static final int LENGTH = OrderEntryEncoder.ENCODED_LENGTH;
     private static final int PAIR = 2;
@@ -70,6 +73,9 @@ public final class OrderBuilder {
     private int count;
     private boolean isBracket;
     private boolean hasStopLoss;
+
+    /** A bit for each leg of a bracket that has not stated whether it is reduce-only. */
+    private int unstatedLegs;
 
     // What the present leg has from the first order, and loses with a side or a time in force of its own.
     private boolean inheritsShortSale;
@@ -102,6 +108,7 @@ public final class OrderBuilder {
         count = 0;
         isBracket = false;
         hasStopLoss = false;
+        unstatedLegs = 0;
         return account(accountId).linkedOrder(instrumentId);
     }
 
@@ -161,7 +168,13 @@ public final class OrderBuilder {
      * order that can rest needs version 4 of the rules.
      */
     public OrderBuilder reduceOnly() {
-        order.flags().reduceOnly(true);
+        return reduceOnly(true);
+    }
+
+    /** States whether the latest order is reduce-only. With false, a bracket's leg can open or increase a position. */
+    public OrderBuilder reduceOnly(boolean isReduceOnly) {
+        unstatedLegs &= ~(1 << count - 1);
+        order.flags().reduceOnly(isReduceOnly);
         return this;
     }
 
@@ -263,8 +276,9 @@ public final class OrderBuilder {
         return this;
     }
 
-    /** States all flags, as the bits of the schema's {@code OrderFlags}. */
+    /** States all flags, as the bits of the schema's {@code OrderFlags}. So it also states whether a leg is reduce-only. */
     public OrderBuilder flags(int flags) {
+        unstatedLegs &= ~(1 << count - 1);
         orders.putByte(order.flags().offset(), (byte) flags);
         return this;
     }
@@ -363,6 +377,9 @@ public final class OrderBuilder {
     /**
      * Makes the order the entry of a bracket. Further calls are for the take-profit, until {@link #stopLoss}. A bracket with
      * only one of the two needs version 3 of the rules.
+     *
+     * <p>Unless a leg states otherwise, it is good till cancelled, and reduce-only in a derivative. An {@code ExchangeSession} first
+     * has to ask whether the instrument is one: {@link #send} returns {@code BACK_PRESSURED} until the answer has come.
      */
     public OrderBuilder takeProfit(long limit) {
         require(count == 1, "takeProfit comes right after the entry");
@@ -413,7 +430,7 @@ public final class OrderBuilder {
         return this;
     }
 
-    /** A leg has the owner and the self-trade prevention of the first order, and lasts as long where that can wait. */
+    /** A leg has the owner and the self-trade prevention of the first order, and in a pair also its time in force. */
     private OrderBuilder leg(boolean closes) {
         OrderEntryDecoder first = view.wrap(orders, 0);
         linkedOrder(first.instrumentId());
@@ -421,7 +438,10 @@ public final class OrderBuilder {
                 .orderQty(first.orderQty())
                 .selfTradeGroup(first.selfTradeGroup())
                 .selfTradePrevention(first.selfTradePrevention());
-        if (!closes || first.timeInForce() == TimeInForce.GTC || first.timeInForce() == TimeInForce.GTD) {
+        if (closes) {
+            order.timeInForce(TimeInForce.GTC);
+            unstatedLegs |= 1 << count - 1;
+        } else {
             order.timeInForce(first.timeInForce()).expireTime(first.expireTime());
             inheritsExpiry = true;
         }
@@ -446,7 +466,7 @@ public final class OrderBuilder {
      * Sends the order. After a negative result nothing was sent, and the call can be repeated.
      *
      * @return clientSeq, with a {@code Trader} the id of the dialog; or a negative result
-     * @throws IllegalStateException where an order has no side or no type
+     * @throws IllegalStateException if an order has no side or no type, or a reduce-only entry has a leg that states nothing
      */
     public long send() {
         if (isBracket && count == PAIR) {
@@ -459,6 +479,9 @@ public final class OrderBuilder {
             require(view.wrap(orders, i * LENGTH).side() != Side.NULL_VAL, "an order needs buy or sell");
             require(view.ordType() != OrdType.NULL_VAL, "an order needs a type: limit, market, stop, ...");
         }
+        require(
+                unstatedLegs == 0 || !view.flags().reduceOnly(),
+                "the legs of a reduce-only entry would open the position again: call reduceOnly(false) for each, or leave them out");
         MessageEncoderFlyweight message =
                 count == BRACKET ? bracket : count == PAIR ? pair : fitsSingle() ? single : extended;
         long result = sender.begin(message);
@@ -536,6 +559,10 @@ public final class OrderBuilder {
                     first + i * LENGTH + OrderEntryEncoder.clOrdIdEncodingOffset(),
                     sentIds[i],
                     ByteOrder.LITTLE_ENDIAN);
+            if ((unstatedLegs & 1 << i) != 0 && sender.knowsDerivatives()) {
+                int flags = first + i * LENGTH + OrderEntryEncoder.flagsEncodingOffset();
+                buffer.putByte(flags, (byte) (buffer.getByte(flags) | REDUCES_BY_DEFAULT));
+            }
         }
     }
 

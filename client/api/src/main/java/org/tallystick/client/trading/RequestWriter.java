@@ -67,6 +67,11 @@ final class RequestWriter extends ExchangeCommands {
     }
 
     @Override
+    protected boolean knowsDerivatives() {
+        return true;
+    }
+
+    @Override
     protected int claim() {
         return 0;
     }

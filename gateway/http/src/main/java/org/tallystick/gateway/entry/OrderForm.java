@@ -1,12 +1,16 @@
 package org.tallystick.gateway.entry;
 
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.tallystick.client.ExchangeCommands;
+import org.tallystick.client.calendar.ExpiryDate;
 import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.FieldDefinition;
@@ -20,7 +24,10 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TrailUnit;
+import org.tallystick.gateway.http.ApiException;
+import org.tallystick.gateway.http.ApiText;
 import org.tallystick.gateway.market.Asset;
+import org.tallystick.gateway.market.MarketState;
 
 /** One order of a request, read from its fields. The exchange judges whether its terms go together. */
 final class OrderForm {
@@ -32,6 +39,7 @@ final class OrderForm {
     private static final String MMP = "mmp";
     private static final String TAKE_PROFIT = "takeProfit";
     private static final String STOP_LOSS = "stopLoss";
+    private static final String EXPIRE_TIME = "expireTime";
     private static final String LINK = "contingencyType";
 
     /** The optional numbers and enumerations of an order. */
@@ -51,24 +59,44 @@ final class OrderForm {
     private final long quantity;
     private final OrdType type;
     private final TimeInForce timeInForce;
-    private final boolean lastsAsLong;
-    private final int flags;
     private final String text;
+    private int flags;
     private boolean restsAtWorstPrice;
 
     /** The values of the {@link #TERMS}, by their names in the schemas. */
     private final Map<String, Long> terms = new HashMap<>();
 
     /** {@return the order of a request, and those that are linked with it} */
-    static List<OrderForm> read(Fields fields, Asset asset) {
+    static List<OrderForm> read(Fields fields, Asset asset, Rules rules) {
         fields.require("side");
         fields.require("qty");
         OrderForm first = new OrderForm(fields, asset, null, false);
         if (fields.has(TAKE_PROFIT) || fields.has(STOP_LOSS)) {
             fields.forbid("oco", "cannot be combined with a bracket");
-            return first.bracket(asset);
+            List<OrderForm> orders = first.bracket(asset);
+            if (asset.isDerivative() && rules.has(Rules.Feature.SOLVENCY)) {
+                orders.stream().skip(1).forEach(leg -> leg.reduceUnlessStated(first));
+            }
+            return orders;
         }
         return fields.has("oco") ? List.of(first, first.leg("oco", asset, false)) : List.of(first);
+    }
+
+    /** Moves an expiry that is only a date to that date's close, if the asset has a calendar. */
+    void followCalendar(MarketState market, Asset asset, OrderForm first) {
+        Fields source = fields.has(EXPIRE_TIME) ? fields : first.fields;
+        if (terms.get(EXPIRE_TIME) == ABSENT || !ApiText.isDate(source.text(EXPIRE_TIME))) {
+            return;
+        }
+        List<ScheduledStep> steps = market.stepsAhead(asset);
+        LocalDate date = LocalDate.ofEpochDay(TimeUnit.NANOSECONDS.toDays(terms.get(EXPIRE_TIME)));
+        try {
+            terms.put(EXPIRE_TIME, steps.isEmpty() ? terms.get(EXPIRE_TIME) : ExpiryDate.endNs(date, steps));
+        } catch (IllegalArgumentException e) {
+            ApiException refusal = source.refusal("BAD_VALUE", EXPIRE_TIME, "needs a time of day: " + e.getMessage());
+            refusal.addSuppressed(e);
+            throw refusal;
+        }
     }
 
     static long send(List<OrderForm> orders, OrderBuilder builder, Asset asset) {
@@ -102,6 +130,19 @@ final class OrderForm {
         return List.of(this, only);
     }
 
+    private void reduceUnlessStated(OrderForm entry) {
+        if (fields.has(REDUCE_ONLY)) {
+            return;
+        }
+        if (entry.isReduceOnly()) {
+            throw fields.refusal(
+                    "BAD_BRACKET",
+                    REDUCE_ONLY,
+                    "must be false, because a leg of a reduce-only entry opens the position again; or leave the leg out");
+        }
+        flags |= ExchangeCommands.REDUCE_ONLY;
+    }
+
     private void link(ContingencyType link) {
         long value = link.value();
         terms.put(LINK, value);
@@ -123,14 +164,11 @@ final class OrderForm {
         way = fields.flag("shortSale") && side == Way.SELL ? Way.SELL_SHORT : side;
         quantity = fields.has("qty") ? fields.quantity("qty", asset) : first.quantity;
         type = readType(first != null);
-        lastsAsLong = first != null
-                && (!closes || first.timeInForce == TimeInForce.GTC || first.timeInForce == TimeInForce.GTD);
+        TimeInForce unstated = first == null ? TimeInForce.DAY : closes ? TimeInForce.GTC : first.timeInForce;
         timeInForce = fields.word(
                 "timeInForce",
                 TimeInForce.class,
-                fields.has("expireTime")
-                        ? TimeInForce.GTD
-                        : fields.has("minQty") ? TimeInForce.IOC : lastsAsLong ? first.timeInForce : TimeInForce.DAY);
+                fields.has(EXPIRE_TIME) ? TimeInForce.GTD : fields.has("minQty") ? TimeInForce.IOC : unstated);
         readTerms(Role.INHERITED, asset, first);
         forbidNamesOfOtherTypes();
         readTerms(Role.OPTIONAL, asset, first);
@@ -155,8 +193,8 @@ final class OrderForm {
         if ("trailUnit".equals(field.name())) {
             return fields.has("trailOffset") ? TrailUnit.TICKS.value() : ABSENT;
         }
-        boolean isInherited = "expireTime".equals(field.name())
-                ? lastsAsLong && timeInForce == TimeInForce.GTD
+        boolean isInherited = EXPIRE_TIME.equals(field.name())
+                ? first != null && timeInForce == TimeInForce.GTD
                 : first != null && field.role() == Role.INHERITED;
         return isInherited ? first.terms.get(field.name()) : ABSENT;
     }

@@ -81,8 +81,9 @@ record OrderRoutes(OrderRequests requests) {
     private CompletableFuture<?> make(Call call) {
         Asset asset = requests.asset(call);
         Fields fields = Fields.of(call);
-        List<OrderForm> forms = OrderForm.read(fields, asset);
+        List<OrderForm> forms = OrderForm.read(fields, asset, requests.rules());
         forms.forEach(form -> form.requireKnownTo(requests.rules()));
+        forms.forEach(form -> form.followCalendar(requests.market(), asset, forms.get(0)));
         return enter(call, fields, forms, requests.account(call, fields));
     }
 
@@ -112,7 +113,7 @@ record OrderRoutes(OrderRequests requests) {
                 .put("type", "market")
                 .put("qty", asset.quantity(stated == Fields.ABSENT ? whole : stated))
                 .put("reduceOnly", true));
-        List<OrderForm> forms = OrderForm.read(order, asset);
+        List<OrderForm> forms = OrderForm.read(order, asset, requests.rules());
         if (fields.has("worstPrice")
                 && requests.market().isInCall(asset)
                 && requests.rules().has(Rules.Feature.SOLVENCY)) {

@@ -30,7 +30,7 @@ record PreviewRoute(OrderRequests requests) {
                 fields = fields.with(ApiJson.object().put("qty", asset.quantity(asset.lotSize())));
             }
             OrderSize size = OrderSize.read(fields, asset);
-            OrderForm order = OrderForm.read(fields, asset).get(0);
+            OrderForm order = OrderForm.read(fields, asset, requests.rules()).get(0);
             int account = requests.account(call, fields);
             fields.end();
             order.requireKnownTo(requests.rules());

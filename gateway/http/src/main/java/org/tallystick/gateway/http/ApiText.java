@@ -28,6 +28,7 @@ public final class ApiText {
     private static final Pattern SCIENTIFIC = Pattern.compile("(-?\\d{1,100}(?:\\.\\d{0,100})?)[eE]([-+ ]?\\d{1,3})");
 
     private static final Pattern UNIX_TIME = Pattern.compile("\\d{1,19}(?:\\.\\d{1,100})?");
+    private static final Pattern DATE = Pattern.compile("\\d{8}|\\d{4}-\\d\\d-\\d\\d");
     private static final Pattern DIGITS_OF_DATE = Pattern.compile("(?:19|2[012])\\d\\d(?:\\d{4})?");
     private static final Pattern DATE_AND_TIME = Pattern.compile(
             "(\\d{4}-\\d\\d-\\d\\d)(?:[T ](\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d+)?)?)(?: ?(?:Z|UTC|([-+ ]\\d\\d(?::?\\d\\d)?)))?)?",
@@ -81,6 +82,11 @@ public final class ApiText {
             refusal.addSuppressed(e);
             throw refusal;
         }
+    }
+
+    /** {@return whether a time is only a date} */
+    public static boolean isDate(String text) {
+        return DATE.matcher(text.strip()).matches();
     }
 
     private static long unixNs(BigDecimal time) {

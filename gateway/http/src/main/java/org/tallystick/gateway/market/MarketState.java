@@ -23,9 +23,11 @@ import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.clearing.LedgerReplica;
+import org.tallystick.client.market.KeptCalendars;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.protection.Owner;
+import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.internal.Doorbell;
 import org.tallystick.codecs.types.Side;
@@ -319,6 +321,18 @@ public final class MarketState {
     /** {@return whether an asset collects orders for an auction} */
     public synchronized boolean isInCall(Asset asset) {
         return model.listed(asset).isCall();
+    }
+
+    /** {@return the upcoming steps of an asset's calendar; none without a calendar} */
+    public synchronized List<ScheduledStep> stepsAhead(Asset asset) {
+        var protection = model.listed(asset).protection.state();
+        KeptCalendars calendars = model.calendars.kept;
+        return protection == null || !calendars.names().contains(protection.calendar())
+                ? List.of()
+                : List.copyOf(calendars
+                        .steps(protection.calendar())
+                        .tailMap(model.timeNs, false)
+                        .values());
     }
 
     /** {@return where the marks of an asset lie, or only those with funding} */

@@ -105,6 +105,25 @@ final class MoneyTest extends MoneyFixture {
     }
 
     @Test
+    void shouldLetLegsLastAsLongAsThePositionUnlessTheyStateOtherwise() {
+        openDerivative("'kind':'future'", 1_000);
+        String entry = "{'side':'buy','type':'limit','qty':1,'limit':100,%s}";
+        String legs = "'takeProfit':{'limit':110%s},'stopLoss':{'stopPrice':90}";
+        for (String[] each : new String[][] {
+            {legs.formatted(""), "GTC true, GTC true"},
+            {"'timeInForce':'day','stopLoss':{'stopPrice':90}", "GTC true"},
+            {legs.formatted(",'timeInForce':'day','reduceOnly':false"), "DAY -, GTC true"}
+        }) {
+            JsonNode made = ann.post(asset + MAKE, entry.formatted(each[0])).ok();
+            assertEquals(each[1], Watcher.fields(made.get("linked"), "timeInForce reduceOnly"));
+        }
+        assertEquals(
+                "400 BAD_BRACKET takeProfit.reduceOnly",
+                ann.post(asset + MAKE, entry.formatted("'reduceOnly':true," + legs.formatted("")))
+                        .error());
+    }
+
+    @Test
     void shouldKeepTheDerivedLimitOfAMarketOrderFromOthers() {
         openDerivative("'kind':'future'", 7_787);
         final Watcher other =

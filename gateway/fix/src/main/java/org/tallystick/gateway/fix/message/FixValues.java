@@ -110,16 +110,19 @@ public final class FixValues {
         }
     }
 
-    /** The end in UTC of the day that a tag names. */
     // The rejection is a response to the client, and has no stack trace.
     @SuppressWarnings("PMD.PreserveStackTrace")
-    static long endOfDay(FieldMap request, int tag) {
+    static LocalDate date(FieldMap request, int tag) {
         try {
-            LocalDate day = LocalDate.parse(FixFields.get(request, tag), DateTimeFormatter.BASIC_ISO_DATE);
-            return nanos(day.plusDays(1).atStartOfDay());
+            return LocalDate.parse(FixFields.get(request, tag), DateTimeFormatter.BASIC_ISO_DATE);
         } catch (DateTimeParseException e) {
             throw new RefusedRequestException(RejectReason.BAD_VALUE, "tag " + tag + " must be a date as YYYYMMDD");
         }
+    }
+
+    /** In UTC. */
+    static long endOfDay(LocalDate day) {
+        return nanos(day.plusDays(1).atStartOfDay());
     }
 
     private static long nanos(LocalDateTime time) {

@@ -27,19 +27,19 @@ final class FixedTerms {
     private FixedTerms() {}
 
     /** Rejects a replace that states a value different from the order's. */
-    static void check(FieldMap request, ExecutionReportDecoder order, Tradable security) {
+    static void check(FieldMap request, ExecutionReportDecoder order, Tradable security, ExpiryDates dates) {
         FixOrderType type = ReportWriter.typeOf(order);
         require(FixValues.side(request) == order.side(), FixFields.SIDE);
         require(type.isRestatedBy(FixFields.get(request, FixFields.ORD_TYPE)), FixFields.ORD_TYPE);
         if (request.isSetField(FixFields.TIME_IN_FORCE) || FixOrderType.isOnClose(request)) {
             require(NewOrders.timeInForce(request) == order.timeInForce(), FixFields.TIME_IN_FORCE);
         }
-        if (request.isSetField(ExpireDate.FIELD)
-                && order.timeInForce() == TimeInForce.GTD
-                && !request.isSetField(FixFields.EXPIRE_TIME)) {
+        if (order.timeInForce() == TimeInForce.GTD && ExpiryDates.decides(request)) {
+            // The order may be older than its calendar.
+            long expiryNs = order.terms().expireTime();
             require(
-                    FixValues.endOfDay(request, ExpireDate.FIELD)
-                            == order.terms().expireTime(),
+                    expiryNs == FixValues.endOfDay(FixValues.date(request, ExpireDate.FIELD))
+                            || expiryNs == dates.endNs(request),
                     ExpireDate.FIELD);
         }
         if (request.isSetField(FixFields.EXEC_INST)) {
@@ -65,15 +65,10 @@ final class FixedTerms {
         }
     }
 
-    /** Released gateways let the replace of a reduce-only stop that cannot rest leave that instruction out. */
+    /** A replace may leave out reduce-only, which a bracket's leg has without stating it. */
     private static boolean hasInstructions(ExecutionReportDecoder order, FixOrderType type, List<String> stated) {
-        boolean canRest = order.ordType() != OrdType.STOP
-                && order.ordType() != OrdType.TRAILING_STOP
-                && order.timeInForce() != TimeInForce.IOC
-                && order.timeInForce() != TimeInForce.FOK;
         return stated.stream().allMatch(each -> has(order, type, each))
-                && order.flags().postOnly() == stated.contains(NewOrders.POST_ONLY)
-                && (!canRest || order.flags().reduceOnly() == stated.contains(NewOrders.REDUCE_ONLY));
+                && order.flags().postOnly() == stated.contains(NewOrders.POST_ONLY);
     }
 
     private static boolean has(ExecutionReportDecoder order, FixOrderType type, String instruction) {

@@ -12,7 +12,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TrailUnit;
 import quickfix.FieldMap;
-import quickfix.field.ExpireDate;
+import quickfix.field.PositionEffect;
 
 /** Reads one new order of FIX into the builder of a session. The exchange checks that its attributes are consistent. */
 final class NewOrders {
@@ -53,7 +53,7 @@ final class NewOrders {
         return execInst == null ? List.of() : List.of(execInst.split(" "));
     }
 
-    static void read(FieldMap order, Tradable security, Rules rules, OrderBuilder builder) {
+    static void read(FieldMap order, Tradable security, Rules rules, ExpiryDates dates, OrderBuilder builder) {
         if (!order.isSetField(FixFields.ORDER_QTY)) {
             throw new RefusedRequestException(RejectReason.MISSING_FIELD, "OrderQty(38) is needed");
         }
@@ -70,8 +70,8 @@ final class NewOrders {
         }
         TimeInForce timeInForce = timeInForce(order);
         builder.timeInForce(timeInForce);
-        if (order.isSetField(ExpireDate.FIELD) && timeInForce == TimeInForce.GTD) {
-            builder.goodTill(FixValues.endOfDay(order, ExpireDate.FIELD));
+        if (timeInForce == TimeInForce.GTD && ExpiryDates.decides(order)) {
+            builder.goodTill(dates.endNs(order));
         }
         for (FixFields.PlainField field : FixFields.PLAIN) {
             if (order.isSetField(field.tag()) && field.isStated() && !isFiller(order, field.tag(), security)) {
@@ -94,6 +94,23 @@ final class NewOrders {
         }
         if (MmpMessages.hasFlag(order, FixFields.KEEP_ON_DISCONNECT, rules)) {
             builder.keepOnDisconnect();
+        }
+    }
+
+    /** Makes a bracket's leg good till cancelled and reduce-only, unless it states a time in force or PositionEffect(77) O. */
+    static void completeLeg(FieldMap leg, FieldMap entry, boolean mayBeReduceOnly, OrderBuilder builder) {
+        if (!leg.isSetField(FixFields.TIME_IN_FORCE) && !FixOrderType.isOnClose(leg)) {
+            builder.goodTillCancel();
+        }
+        boolean isStated = instructionsOf(leg).contains(REDUCE_ONLY)
+                || String.valueOf(PositionEffect.OPEN).equals(FixFields.get(leg, PositionEffect.FIELD));
+        if (mayBeReduceOnly && !isStated) {
+            if (instructionsOf(entry).contains(REDUCE_ONLY)) {
+                throw new RefusedRequestException(
+                        RejectReason.BAD_BRACKET,
+                        "a leg of a reduce-only entry opens the position again, so it needs PositionEffect(77) O");
+            }
+            builder.reduceOnly();
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.order.ChangeBuilder;
 import org.tallystick.client.order.MassCancelBuilder;
@@ -17,9 +18,12 @@ import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.client.order.QuoteBuilder;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.ContingencyType;
 import org.tallystick.codecs.types.RejectReason;
 import quickfix.FieldMap;
 import quickfix.Group;
@@ -47,6 +51,7 @@ public final class OrderCommands {
      */
     static final String CANCEL_OF_ALL_QUOTES = "*";
 
+    private static final int CONTINGENCY_TYPE = 1385;
     private static final int PAIR = 2;
     private static final int BRACKET = 3;
 
@@ -79,16 +84,16 @@ public final class OrderCommands {
     }
 
     /** The numeric client order id may be absent, here and for lists. */
-    public long newOrder(Message request, long clOrdId) {
+    public long newOrder(Message request, long clOrdId, ExpiryDates dates) {
         Tradable security = reference.security(request);
         TagCheck.require(request, reference);
         OrderBuilder builder = session.order(security.id()).id(clOrdId).account(account(request));
-        NewOrders.read(request, security, reference.names.rules(), builder);
+        NewOrders.read(request, security, reference.names.rules(), dates, builder);
         return send(request, FixFields.CL_ORD_ID, builder::send);
     }
 
     /** Two orders are a pair, and three a bracket. */
-    public long newList(Message request, long firstId) {
+    public long newList(Message request, long firstId, ExpiryDates dates) {
         List<Group> orders = request.getGroups(NoOrders.FIELD);
         if (orders.size() < PAIR
                 || orders.size() > BRACKET
@@ -98,6 +103,10 @@ public final class OrderCommands {
         }
         TagCheck.require(request, reference);
         int account = account(orders.get(0));
+        boolean isBracket = orders.size() == BRACKET
+                || Stream.of(request, orders.get(0))
+                        .anyMatch(each ->
+                                FixFields.number(each, CONTINGENCY_TYPE) == ContingencyType.ONE_TRIGGERS_OTHER.value());
         OrderBuilder builder = null;
         for (Group order : orders) {
             if (order.isSetField(Account.FIELD) && account(order) != account) {
@@ -110,9 +119,17 @@ public final class OrderCommands {
             builder.id(firstId == FixValues.ABSENT ? firstId : firstId + orders.indexOf(order));
             inherit(orders.get(0), security, builder);
             inherit(request, security, builder);
-            NewOrders.read(order, security, reference.names.rules(), builder);
+            NewOrders.read(order, security, reference.names.rules(), dates, builder);
+            if (isBracket && orders.indexOf(order) > 0) {
+                NewOrders.completeLeg(order, orders.get(0), mayRestReduceOnly(security), builder);
+            }
         }
         return send(request, ListID.FIELD, builder::send);
+    }
+
+    private boolean mayRestReduceOnly(Tradable security) {
+        ClearingTerms terms = reference.names.clearingTerms(security.id());
+        return terms != null && terms.isDerivative() && reference.names.rules().has(Rules.Feature.SOLVENCY);
     }
 
     private static void inherit(FieldMap from, Tradable security, OrderBuilder builder) {
@@ -132,7 +149,7 @@ public final class OrderCommands {
     }
 
     /** {@code bustedQty} is what the exchange counts as filled, and the client no longer does. */
-    public long replace(Message request, long bustedQty) {
+    public long replace(Message request, long bustedQty, ExpiryDates dates) {
         Tradable security = security(request, OrigClOrdID.FIELD);
         TagCheck.require(request, reference);
         ExecutionReportDecoder known = known(request, OrigClOrdID.FIELD);
@@ -143,7 +160,7 @@ public final class OrderCommands {
                 ? FixValues.ABSENT
                 : FixValues.price(request, FixFields.PRICE, security);
         if (known != null && known.leavesQty() > 0 && known.instrumentId() == security.id()) {
-            FixedTerms.check(request, known, security);
+            FixedTerms.check(request, known, security, dates);
             // FIX restates all order attributes, and the exchange rejects a stop price for an order that was triggered.
             stop = known.terms() != null && known.terms().stopPx() == stop ? FixValues.ABSENT : stop;
         }

@@ -2,6 +2,11 @@ package org.tallystick.gateway.fix.reader;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.SystemNanoClock;
@@ -15,9 +20,12 @@ import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.IdleSessions;
 import org.tallystick.client.access.KeyTable;
 import org.tallystick.client.access.TokenTable;
+import org.tallystick.client.calendar.ExpiryDate;
+import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedDirectoryDecoder;
+import org.tallystick.codecs.entry.ListedStepDecoder;
 import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
@@ -26,6 +34,7 @@ import org.tallystick.gateway.fix.message.ListedReference;
 /** Reads reference data, keys and tokens through the gateway's own session. For the gateway's thread. */
 public final class ExchangeLists {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final long STEPS_AGE_NS = Duration.ofSeconds(1).toNanos();
 
     public final ListedReference reference;
     public final KeyTable keys = new KeyTable();
@@ -37,6 +46,8 @@ public final class ExchangeLists {
     private final SharedReading instrumentReading = new SharedReading(this::readInstruments);
     private final ExchangeConnection connection;
     private final SessionConfig own;
+    private final Map<StepsKey, CompletableFuture<List<ScheduledStep>>> recentSteps = new HashMap<>();
+    private long stepsForgottenNs;
     private RequestClient client;
     private boolean areTokensInDoubt;
     private boolean hasDirectory;
@@ -47,6 +58,8 @@ public final class ExchangeLists {
     private long ownerRevision;
     private long tokenRevision = -1;
     private long referenceRevision = -1;
+
+    private record StepsKey(int instrumentId, LocalDate date) {}
 
     public ExchangeLists(ExchangeConnection connection, String principal, String sessionName, int shard) {
         reference = new ListedReference(shard);
@@ -146,6 +159,19 @@ public final class ExchangeLists {
                 throw failure(page);
             }
             throw new IllegalStateException("a FIX gateway needs version 3 of the rules: run tally cluster upgrade");
+        });
+    }
+
+    /** The upcoming steps of an instrument, as far as an expiry date needs them. The orders of one second share a reading. */
+    public CompletableFuture<List<ScheduledStep>> readSteps(int instrumentId, LocalDate date) {
+        return recentSteps.computeIfAbsent(new StepsKey(instrumentId, date), key -> {
+            List<ScheduledStep> steps = new ArrayList<>();
+            return ListReader.of(client)
+                    .pages(
+                            client.session().listing().begin(ListKind.SCHEDULE).instrument(instrumentId),
+                            page -> page.all(ListedStepDecoder::new).forEach(each -> steps.add(ScheduledStep.of(each))),
+                            () -> !steps.isEmpty() && ExpiryDate.isCoveredBy(date, steps.get(steps.size() - 1)))
+                    .thenApply(done -> steps);
         });
     }
 
@@ -255,6 +281,10 @@ public final class ExchangeLists {
     }
 
     public int work(long nowNs) {
+        if (recentSteps.isEmpty() || nowNs - stepsForgottenNs >= STEPS_AGE_NS) {
+            recentSteps.clear();
+            stepsForgottenNs = nowNs;
+        }
         if (client.session().isEnded()) {
             client.work();
             Enum<?> reason = client.session().endReason();

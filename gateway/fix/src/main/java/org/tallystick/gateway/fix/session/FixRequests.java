@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.order.Listing;
@@ -25,6 +26,7 @@ import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.gateway.fix.message.ExchangeReport;
+import org.tallystick.gateway.fix.message.ExpiryDates;
 import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixFields;
 import org.tallystick.gateway.fix.message.FixRejects;
@@ -124,19 +126,22 @@ final class FixRequests {
                 once(
                         request,
                         request,
-                        command(
+                        withDates(
+                                request,
                                 NewOrderExtendedDecoder.TEMPLATE_ID,
-                                () -> recent.onSent(
+                                dates -> recent.onSent(
                                         request,
                                         commands.newOrder(
-                                                request, details.routes().nextClOrdId()))));
+                                                request, details.routes().nextClOrdId(), dates))));
             case MsgType.ORDER_LIST ->
                 once(
                         request,
                         request.getGroups(NoOrders.FIELD).stream().findFirst().orElse(null),
-                        command(
+                        withDates(
+                                request,
                                 NewOrderPairDecoder.TEMPLATE_ID,
-                                () -> commands.newList(request, details.routes().nextClOrdId())));
+                                dates -> commands.newList(
+                                        request, details.routes().nextClOrdId(), dates)));
             case MsgType.ORDER_CANCEL_REQUEST ->
                 cancel(
                         request,
@@ -206,6 +211,14 @@ final class FixRequests {
         return new Command(sender);
     }
 
+    /** A command whose orders may have an ExpireDate(432), for which the calendar is read first. */
+    private RequestStep withDates(Message request, int templateId, ToLongFunction<ExpiryDates> sender) {
+        requireCommand(templateId);
+        ExpiryDates dates = new ExpiryDates(request, reference, services.lists()::readSteps);
+        RequestStep command = new Command(() -> sender.applyAsLong(dates));
+        return dates.isReady() ? command : new Later(dates::isReady, () -> command);
+    }
+
     private void requireCommand(int templateId) {
         if (logon.isDropCopy()) {
             throw new RefusedRequestException(
@@ -246,9 +259,10 @@ final class FixRequests {
     }
 
     private RequestStep replace(Message request, long orderId) {
-        return command(
+        return withDates(
+                request,
                 OrderCancelReplaceRequestDecoder.TEMPLATE_ID,
-                () -> recent.onSent(request, commands.replace(request, recent.busts.quantityOf(orderId))));
+                dates -> recent.onSent(request, commands.replace(request, recent.busts.quantityOf(orderId), dates)));
     }
 
     /** The new OrderQty(38) leaves out the order's busted fills, so they must be known first. */

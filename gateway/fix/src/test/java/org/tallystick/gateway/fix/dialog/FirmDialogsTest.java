@@ -6,9 +6,17 @@ import static org.tallystick.gateway.fix.RawFixClient.field;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.client.calendar.CalendarMessage;
+import org.tallystick.client.calendar.TradingCalendar;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ClearingKind;
@@ -229,6 +237,30 @@ class FirmDialogsTest extends FixDialogs {
         firm.send("AF", "584=m7|585=8").expect("35=j|372=AF|379=m7|58=UNSUPPORTED*");
         firm.send("S", "117=q|55=$S").expect("35=j|372=S|380=3");
         firm.expectNoMore();
+    }
+
+    @Test
+    void endsAnOrderWithTheLocalCloseOfItsExpireDate() throws IOException {
+        ZoneId zone = ZoneId.of("Pacific/Auckland");
+        TradingCalendar calendar = TradingCalendar.parse(
+                "auckland", "zone: " + zone + "\nweekdays: Mon-Sun\nahead: 2 weeks\nday:\n10:00-17:00 continuous");
+        LocalDate date = LocalDate.now(zone).plusDays(3);
+        asOperator(client -> {
+            for (CalendarMessage each : calendar.messages(Instant.now().plus(Duration.ofDays(1)))) {
+                client.request(() -> client.session().calendar(each.calendar(), each.fromTimeNs(), each.steps()));
+            }
+            return null;
+        });
+        commandForInstrument(OperatorCommand.of("ScheduleRequest").set("calendar", "auckland"));
+        commandForInstrument(OperatorCommand.of("TradingPhaseRequest").set("phase", "continuous"));
+        String order = "|54=1|38=1|40=2|44=90|59=6|432=";
+        String close = DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss.SSS")
+                .format(date.atTime(17, 0).atZone(zone).withZoneSameInstant(ZoneOffset.UTC));
+        String dated = order + DateTimeFormatter.BASIC_ISO_DATE.format(date);
+
+        firm.order("11=date" + dated).expect("150=0|126=" + close);
+        firm.replace("11=same|41=date" + dated).expect("150=5");
+        firm.order("11=late" + order + "22000101").expect("150=8|58=BAD_VALUE: ExpireDate(432): the instrument's*");
     }
 
     @Test

@@ -71,7 +71,7 @@ class FixDerivativesTest extends FixDialogs {
         firm.order("11=exit|54=2|38=9|40=2|44=110|18=E").expect("150=0|38=5|151=5|18=E");
         firm.order(STOP_ON_MARK).expect("150=0|636=N|35005=Y");
         firm.replace("11=r1|41=stop|54=2|38=5|40=3|99=98|35005=N").expect("35=9|58=FIELD_NOT_ALLOWED*");
-        firm.replace("11=r2|41=exit|54=2|38=5|40=2|44=110|18=1").expect("35=9|58=FIELD_NOT_ALLOWED*");
+        firm.replace("11=r2|41=exit|54=2|38=5|40=2|44=110|18=6").expect("35=9|58=FIELD_NOT_ALLOWED*");
 
         other.place("bid", 1, 5, "97");
         firm.place("sale", 2, 2, "97");
@@ -94,11 +94,21 @@ class FixDerivativesTest extends FixDialogs {
         firm.send(
                 "E",
                 "66=b|394=3|68=3|73=3|11=in|67=1|55=$S|54=1|38=1|40=2|44=90"
-                        + "|11=profit|67=2|18=E|55=$S|54=2|38=1|40=2|44=110"
+                        + "|11=profit|67=2|55=$S|54=2|38=1|40=2|44=110"
                         + "|11=loss|67=3|18=E|55=$S|54=2|38=1|40=3|99=80|35005=Y");
-        firm.expect("150=0|11=in|!18");
-        firm.expect("150=0|11=profit|18=E|!35005");
-        firm.expect("150=0|11=loss|18=E|35005=Y");
+        firm.expect("150=0|11=in|59=0|!18");
+        firm.expect("150=0|11=profit|59=1|18=E|!35005");
+        firm.expect("150=0|11=loss|59=1|18=E|35005=Y");
+
+        String oneLeg = "66=%s|394=3|1385=2|68=2|73=2|11=%<s1|67=1|55=$S|54=%s|38=1|40=2|44=%s|11=%1$s2|67=2|%s";
+        firm.send("E", oneLeg.formatted("c", 1, 90, "55=$S|54=2|38=1|40=3|99=80"))
+                .expect("150=0|11=c1");
+        firm.expect("150=0|11=c2|59=1|18=E");
+        firm.send("E", oneLeg.formatted("d", 1, 90, "55=$S|54=2|38=1|40=3|99=80|59=0|77=O"))
+                .expect("150=0|11=d1");
+        firm.expect("150=0|11=d2|59=0|!18");
+        firm.send("E", oneLeg.replace("67=1", "67=1|18=E").formatted("e", 2, 110, "55=$S|54=1|38=1|40=3|99=120"))
+                .expect("35=j|379=e|58=BAD_BRACKET: a leg of a reduce-only entry*");
 
         venue.setUp(market -> market.treasury().priceGuard(symbol, BigDecimal.TEN));
         assertThrows(MoneyRefusedException.class, () -> mark(50));

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,7 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.gateway.fix.RawFixClient;
+import org.tallystick.gateway.fix.message.ExpiryDates;
 import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixDictionary;
 import org.tallystick.gateway.fix.message.FixFields;
@@ -170,10 +172,10 @@ final class FixFuzzTest {
             OrderCommands commands = new OrderCommands(SESSION, reference, recent, 1);
             try {
                 switch (FixFields.typeOf(request)) {
-                    case "D" -> commands.newOrder(request, ExchangeSession.ABSENT);
-                    case "E" -> commands.newList(request, ExchangeSession.ABSENT);
+                    case "D" -> commands.newOrder(request, ExchangeSession.ABSENT, datesOf(request));
+                    case "E" -> commands.newList(request, ExchangeSession.ABSENT, datesOf(request));
                     case "F" -> commands.cancel(request);
-                    case "G" -> commands.replace(request, 0);
+                    case "G" -> commands.replace(request, 0, datesOf(request));
                     case "H" -> commands.status(request);
                     case "q" -> commands.massCancel(request);
                     case "i", "Z" -> commands.quotes(request, new QuoteNotes()).send(ExchangeSession.ABSENT);
@@ -208,5 +210,9 @@ final class FixFuzzTest {
 
         @Override
         public void onEvent(String text) {}
+    }
+
+    private static ExpiryDates datesOf(Message request) {
+        return new ExpiryDates(request, new ListedReference(-1), (id, date) -> new CompletableFuture<>());
     }
 }

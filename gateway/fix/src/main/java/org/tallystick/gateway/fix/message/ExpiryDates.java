@@ -1,0 +1,69 @@
+package org.tallystick.gateway.fix.message;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import org.tallystick.client.calendar.ExpiryDate;
+import org.tallystick.client.protection.ScheduledStep;
+import org.tallystick.codecs.types.RejectReason;
+import quickfix.FieldMap;
+import quickfix.Message;
+import quickfix.field.ExpireDate;
+import quickfix.field.NoOrders;
+
+/** Turns the ExpireDate(432) of a request's orders into expiry times, by the calendar of their instrument. */
+public final class ExpiryDates {
+    private final CompletableFuture<List<ScheduledStep>> steps;
+
+    /** Begins to read the instrument's steps up to a date, if an order of the request needs them. */
+    public ExpiryDates(
+            Message request,
+            ListedReference reference,
+            BiFunction<Integer, LocalDate, CompletableFuture<List<ScheduledStep>>> reader) {
+        List<FieldMap> dated = new ArrayList<>(request.getGroups(NoOrders.FIELD));
+        dated.add(request);
+        dated.removeIf(order -> !decides(order));
+        int instrumentId = dated.isEmpty() ? 0 : reference.lastIdOf(FixFields.get(dated.get(0), FixFields.SYMBOL, ""));
+        steps = instrumentId == 0
+                ? CompletableFuture.completedFuture(List.of())
+                : reader.apply(
+                        instrumentId,
+                        dated.stream()
+                                .map(ExpiryDates::dateOf)
+                                .max(LocalDate::compareTo)
+                                .orElseThrow());
+    }
+
+    public boolean isReady() {
+        return steps.isDone();
+    }
+
+    /** Whether an order has a date in place of an expiry time. A replace need not repeat TimeInForce(59). */
+    static boolean decides(FieldMap order) {
+        return order.isSetField(ExpireDate.FIELD)
+                && !order.isSetField(FixFields.EXPIRE_TIME)
+                && "6".equals(FixFields.get(order, FixFields.TIME_IN_FORCE, "6"));
+    }
+
+    private static LocalDate dateOf(FieldMap order) {
+        return FixValues.date(order, ExpireDate.FIELD);
+    }
+
+    /** The close of the order's date. Without a calendar, the end of that date in UTC. */
+    // The rejection is a response to the client, and has no stack trace.
+    @SuppressWarnings("PMD.PreserveStackTrace")
+    long endNs(FieldMap order) {
+        long endInUtcNs = FixValues.endOfDay(dateOf(order));
+        if (steps.isCompletedExceptionally()) {
+            throw new RefusedRequestException(RejectReason.WORK_PENDING, "the calendar could not be read; ask again");
+        }
+        try {
+            return steps.join().isEmpty() ? endInUtcNs : ExpiryDate.endNs(dateOf(order), steps.join());
+        } catch (IllegalArgumentException e) {
+            throw new RefusedRequestException(
+                    RejectReason.BAD_VALUE, "ExpireDate(432): " + e.getMessage() + "; send ExpireTime(126)");
+        }
+    }
+}
