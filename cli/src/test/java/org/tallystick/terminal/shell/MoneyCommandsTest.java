@@ -267,7 +267,7 @@ final class MoneyCommandsTest {
         Typed stated = seat.type("buy 1 TEA at 50 stop-loss 40 day-legs opening-legs --as VAL");
         assertFalse(stated.done().matches("(?s).*(gtc|reduce-only).*"), stated::toString);
         seat.type("buy 1 TEA at 50 stop-loss 40 reduce-only-legs --as VAL").says("one-triggers-other gtc reduce-only");
-        seat.type("cancel all --as VAL").done();
+        seat.type("mass-cancel --as VAL").done();
         seat.type(bracket).says("at 110.0 gtc reduce-only", "stop 96.0 gtc on-mark reduce-only");
         seat.type("close 1 TEA --as VAL").says("shrank with the position to 3 open");
         seat.type("close TEA --as VAL").says("cancelled");
