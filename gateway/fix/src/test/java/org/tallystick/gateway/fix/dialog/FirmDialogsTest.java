@@ -6,9 +6,17 @@ import static org.tallystick.gateway.fix.RawFixClient.field;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.tallystick.client.calendar.CalendarMessage;
+import org.tallystick.client.calendar.TradingCalendar;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ClearingKind;
@@ -232,6 +240,30 @@ class FirmDialogsTest extends FixDialogs {
     }
 
     @Test
+    void endsAnOrderWithTheLocalCloseOfItsExpireDate() throws IOException {
+        ZoneId zone = ZoneId.of("Pacific/Auckland");
+        TradingCalendar calendar = TradingCalendar.parse(
+                "auckland", "zone: " + zone + "\nweekdays: Mon-Sun\nahead: 2 weeks\nday:\n10:00-17:00 continuous");
+        LocalDate date = LocalDate.now(zone).plusDays(3);
+        asOperator(client -> {
+            for (CalendarMessage each : calendar.messages(Instant.now().plus(Duration.ofDays(1)))) {
+                client.request(() -> client.session().calendar(each.calendar(), each.fromTimeNs(), each.steps()));
+            }
+            return null;
+        });
+        commandForInstrument(OperatorCommand.of("ScheduleRequest").set("calendar", "auckland"));
+        commandForInstrument(OperatorCommand.of("TradingPhaseRequest").set("phase", "continuous"));
+        String order = "|54=1|38=1|40=2|44=90|59=6|432=";
+        String close = DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss.SSS")
+                .format(date.atTime(17, 0).atZone(zone).withZoneSameInstant(ZoneOffset.UTC));
+        String dated = order + DateTimeFormatter.BASIC_ISO_DATE.format(date);
+
+        firm.order("11=date" + dated).expect("150=0|126=" + close);
+        firm.replace("11=same|41=date" + dated).expect("150=5");
+        firm.order("11=late" + order + "22000101").expect("150=8|58=BAD_VALUE: ExpireDate(432): the instrument's*");
+    }
+
+    @Test
     void seesFeesBustsAndPositions() throws IOException {
         String spot = symbol + "/USD";
         venue.setUp(market -> market.instrument(
@@ -245,7 +277,7 @@ class FirmDialogsTest extends FixDialogs {
 
         firm.order("11=much|54=1|38=40|40=2|44=100|55=" + spot).expect("150=8|103=3|58=INSUFFICIENT_FUNDS*");
         firm.order("11=bid|54=1|38=4|40=2|44=100|55=" + spot).expect("150=0");
-        firm.expect("150=F|136=1|137=1.00|138=USD|139=4");
+        String spotFill = firm.expect("150=F|136=1|137=1.00|138=USD|139=4");
         other.expect("150=F|136=1|137=0.40|138=USD|139=4");
         firm.send("x", "320=l|559=0|55=" + spot).expect("35=y|146=1|15=USD");
         other.place("b", 1, 7, "10");
@@ -263,9 +295,13 @@ class FirmDialogsTest extends FixDialogs {
 
         commandForInstrument(OperatorCommand.of("TradeBustRequest").set("tradeId", Long.parseLong(field(fill, 527))));
 
-        firm.expect("150=H|39=2|11=s|54=2|32=7|31=10.00|19=" + field(fill, 17) + "|37=" + field(fill, 37));
+        firm.expect("150=H|39=2|11=s|54=2|32=7|31=10.00|!136|19=" + field(fill, 17) + "|37=" + field(fill, 37));
         firm.send("AN", POSITIONS + "main|55=" + spot).expect("35=AO|727=1");
         firm.expect("35=AP|704=4|705=0");
+
+        commandForInstrument(
+                spot, OperatorCommand.of("TradeBustRequest").set("tradeId", Long.parseLong(field(spotFill, 527))));
+        firm.expect("150=H|11=bid|136=1|137=1.00|138=USD|139=4");
     }
 
     @Test
