@@ -286,9 +286,9 @@ final class Books {
         customers.onTransfer(event);
         if (event.fromLedger() == LedgerAccount.SETTLEMENT || event.toLedger() == LedgerAccount.SETTLEMENT) {
             derivative(event.instrumentId()).onSettlement(event);
-        } else if (event.transferKind() == TransferKind.FEE) {
+        } else if (event.transferKind() == TransferKind.FEE && event.toLedger() == LedgerAccount.FEES) {
             unbookedFees.add(-event.amount());
-        } else if (event.transferKind() == TransferKind.REBATE) {
+        } else if (event.transferKind() == TransferKind.REBATE && event.fromLedger() == LedgerAccount.FEES) {
             unbookedFees.add(event.amount());
         }
     }

@@ -54,6 +54,7 @@ public final class Ledger {
     private boolean locksByRisk;
     private boolean splitsFunding;
     private boolean roundsPerOrder;
+    private boolean netsBustedFees;
     private boolean hasChangedDebtors;
     private boolean hasChangedFunding;
     private int positionCount;
@@ -83,6 +84,7 @@ public final class Ledger {
         locksByRisk = rules.has(Rules.Feature.RISK_LOCKS);
         splitsFunding = !rules.has(Rules.Feature.WHOLE_FUNDING);
         roundsPerOrder = rules.has(Rules.Feature.ORDER_FEES);
+        netsBustedFees = rules.has(Rules.Feature.BUST_FEES);
         if (!keepsCover && rules.has(Rules.Feature.SOLVENCY)) {
             keepsCover = true;
             ofAccounts.keepCover();
@@ -128,6 +130,11 @@ public final class Ledger {
     /** Whether the rules have {@link Rules.Feature#ORDER_FEES}. */
     public boolean roundsPerOrder() {
         return roundsPerOrder;
+    }
+
+    /** Whether a bust books its refunds as fees and rebates, so that their sums in a statement are net. */
+    public boolean netsBustedFees() {
+        return netsBustedFees;
     }
 
     private void onDebtor(int balance) {

@@ -61,9 +61,7 @@ public final class QuoteLoss {
                 .get(future.positions().row(accountId), Positions.LOTS, lotsLeft)
                 .abs();
         // A call phase parks all pegs, which must not lift the lock.
-        if (!future.isTrading()) {
-            future.parkedPegs().forEach(direction < 0, pegCollector);
-        }
+        future.parkedPegs().forEach(direction < 0, pegCollector);
         walkBook();
         countPegsBeyond(0);
         pegs.clear();

@@ -361,12 +361,16 @@ public final class TradeBookings {
                     ledger.open(quote, accountIds[side]),
                     quote.fees().row,
                     Math.max(0, -fees[side]),
-                    TransferKind.BUST,
+                    ledger.netsBustedFees() ? TransferKind.REBATE : TransferKind.BUST,
                     cause);
         }
         for (int side = 0; side < 2; side++) {
             ledger.transfer(
-                    quote.fees().row, balanceOf(quote, side), Math.max(0, fees[side]), TransferKind.BUST, cause);
+                    quote.fees().row,
+                    balanceOf(quote, side),
+                    Math.max(0, fees[side]),
+                    ledger.netsBustedFees() ? TransferKind.FEE : TransferKind.BUST,
+                    cause);
         }
         if (instrument.isDerivative()) {
             changePositions(instrument, -lots);

@@ -5,6 +5,8 @@ import static org.tallystick.engine.book.SpecialTerms.ABSENT;
 import org.agrona.collections.LongLongConsumer;
 import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.codecs.types.Standing;
+import org.tallystick.engine.book.Levels;
 import org.tallystick.engine.book.OrderTerms;
 import org.tallystick.engine.book.Orders;
 import org.tallystick.engine.book.Term;
@@ -77,7 +79,7 @@ final class PegPrices {
     /** See {@link QuoteLoss.ParkedPegs}. It examines the oldest pegs only, and leaves what {@link #lookAtBook} saw. */
     static void forEachParked(Instrument instrument, boolean isBuy, LongLongConsumer visitor) {
         SpecialOrders special = instrument.special();
-        if (special == null || special.pegs.size() == 0) {
+        if (special == null || special.waiting.queue(Standing.PARKED, isBuy) == Levels.NONE) {
             return;
         }
         Orders orders = instrument.book().orders();

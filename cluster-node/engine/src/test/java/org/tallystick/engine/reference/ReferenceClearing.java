@@ -312,11 +312,13 @@ final class ReferenceClearing {
         Place fees = Place.of(asset, LedgerAccount.FEES);
         Place buyer = Place.cash(asset, trade.buy().accountId());
         Place seller = Place.cash(asset, trade.sell().accountId());
-        Cause cause = new Cause(TransferKind.BUST, trade.instrumentId(), trade.tradeId());
-        market.ledger.move(paid.buy.negate().max(ZERO), buyer, fees, cause);
-        market.ledger.move(paid.sell.negate().max(ZERO), seller, fees, cause);
-        market.ledger.move(paid.buy.max(ZERO), fees, buyer, cause);
-        market.ledger.move(paid.sell.max(ZERO), fees, seller, cause);
+        boolean isNet = market.rulesVersion >= 7;
+        Cause back = new Cause(isNet ? TransferKind.REBATE : TransferKind.BUST, trade.instrumentId(), trade.tradeId());
+        Cause refund = new Cause(isNet ? TransferKind.FEE : TransferKind.BUST, trade.instrumentId(), trade.tradeId());
+        market.ledger.move(paid.buy.negate().max(ZERO), buyer, fees, back);
+        market.ledger.move(paid.sell.negate().max(ZERO), seller, fees, back);
+        market.ledger.move(paid.buy.max(ZERO), fees, buyer, refund);
+        market.ledger.move(paid.sell.max(ZERO), fees, seller, refund);
         exchange(trade, true);
     }
 }

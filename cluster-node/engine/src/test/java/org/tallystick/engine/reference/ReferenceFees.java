@@ -29,7 +29,7 @@ final class ReferenceFees {
         this.trade = trade;
         contract = market.instrumentOf(buy).contract;
         first = trade.aggressor() == AggressorSide.SELL ? sell : buy;
-        second = first == buy ? sell : buy;
+        second = first.equals(buy) ? sell : buy;
         firstFee = roundUp(first);
         secondFee = exactFee(second).signum() < 0 ? null : roundUp(second);
     }
@@ -42,7 +42,7 @@ final class ReferenceFees {
         long maker = market.clearing.rate(contract, order.participantId(), "makerFeePpm");
         BigDecimal rate = trade.aggressor() == AggressorSide.NONE
                 ? BigDecimal.valueOf(5 * Math.max(0, taker + maker), 7)
-                : BigDecimal.valueOf(order == first ? taker : maker, 6);
+                : BigDecimal.valueOf(order.equals(first) ? taker : maker, 6);
         return new BigDecimal(contract.value(big(trade.quantity()), trade.price())).multiply(rate);
     }
 
@@ -79,6 +79,6 @@ final class ReferenceFees {
     }
 
     BigInteger paidBy(ReferenceOrder order) {
-        return order == first ? firstFee : secondFee;
+        return order.equals(first) ? firstFee : secondFee;
     }
 }

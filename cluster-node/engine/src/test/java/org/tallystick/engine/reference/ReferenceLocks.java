@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Standing;
-import org.tallystick.codecs.types.TradingPhase;
 
 /** What doubtful prices lock of an account's available balance from version 6 on: "Locks" in section 7 of {@code docs/reference/clearing.md}. */
 record ReferenceLocks(ReferenceMargins margins) {
@@ -89,12 +88,12 @@ record ReferenceLocks(ReferenceMargins margins) {
         return levels > sized ? loss.min(orderLosses(derivative, isShort)) : loss;
     }
 
-    /** The orders of one side, best first. Outside continuous trading, they include parked pegs at the prices that they would have. */
+    /** The orders of one side, best first. They include parked pegs at the prices that they would have. */
     private List<ReferenceOrder> withParkedPegs(
             ReferenceInstrument derivative, TreeMap<Long, List<ReferenceOrder>> side, boolean buy) {
         List<ReferenceOrder> quotes = ReferenceInstrument.inOrder(side);
         derivative.ofType(OrdType.PEGGED).stream()
-                .limit(derivative.phase == TradingPhase.CONTINUOUS ? 0 : MOST_ORDERS)
+                .limit(MOST_ORDERS)
                 .filter(peg -> peg.isBuy() == buy && peg.price == null)
                 .forEach(peg -> {
                     ReferenceOrder priced = peg.copy();
