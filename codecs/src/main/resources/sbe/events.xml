@@ -790,7 +790,7 @@
         <field name="restoredSeq" id="6801" type="Count" description="With CLOSED and RETIRED, the last event that the new site has restored; else 0"/>
         <field name="siteState" id="6802" type="SiteState"/>
     </sbe:message>
-    <sbe:message name="CurrentPriceSet" id="640" sinceVersion="4" description="A bust or an operator's reference price replaced the last trade price for auctions and stops, until the next trade">
+    <sbe:message name="CurrentPriceSet" id="640" sinceVersion="4" description="A bust, an operator's reference price or the edge of a price band replaced the last trade price for auctions and stops, until the next trade">
         <field name="instrumentId" id="48" type="Id"/>
         <field name="price" id="44" type="OptionalPrice" description="Absent if no price holds"/>
         <field name="traded" id="6910" type="uint8" description="1 if it is the price of a trade, and so triggers stops"/>

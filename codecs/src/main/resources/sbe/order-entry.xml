@@ -518,7 +518,7 @@
     <sbe:message name="ReferencePriceRequest" id="104" sinceVersion="2" description="Set the reference price of the collar and bands">
         <field name="header" id="5000" type="commandHeader"/>
         <field name="instrumentId" id="48" type="Id"/>
-        <field name="price" id="44" type="Price" description="The reference price"/>
+        <field name="price" id="44" type="Price" description="The reference price. In a derivative with an index, it lasts until the next index price. A future that trades away from its index takes a basis"/>
     </sbe:message>
     <sbe:message name="TradeBustRequest" id="105" sinceVersion="2" description="Cancel a recent trade">
         <field name="header" id="5000" type="commandHeader"/>

@@ -100,6 +100,9 @@ export const hasFairClearing = () => state.session.rulesVersion >= 5;
 /** A stale price locks only the value of its positions. */
 export const hasMeasuredLocks = () => state.session.rulesVersion >= 6;
 
+/** The collar also stops market orders. */
+export const hasMarketCollar = () => state.session.rulesVersion >= 7;
+
 export const commandNamed = (name) =>
   isRecorded() ? undefined : state.session.user?.commands.find((command) => command.name === name);
 

@@ -89,7 +89,7 @@ const REASONS = {
   MIN_QTY_NOT_FILLABLE: "less than its minimum could trade",
   AUCTION_REMAINDER: "its auction is over",
   WOULD_TRADE: "it is post-only and would have traded",
-  PRICE_BAND: "it would have traded outside the price band",
+  PRICE_BAND: "it would have traded outside the price band or the collar",
   PRICE_COLLAR: "its price was outside the collar",
   KILLED: "by a kill switch",
   QUOTE_REPLACED: "a newer quote replaced it",

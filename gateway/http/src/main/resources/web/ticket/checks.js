@@ -4,7 +4,7 @@
 import { abs, add, compare, multiply, percentFrom, sign } from "../base/decimal.js";
 import { isDerivative, marginedIn, sizeText } from "../base/money.js";
 import { legName, mayReduceOnly } from "../base/order.js";
-import { hasControls, hasSafeguards, isCall, ordersOf, state } from "../base/state.js";
+import { hasControls, hasMarketCollar, hasSafeguards, isCall, ordersOf, state } from "../base/state.js";
 import { grouped, words } from "../base/words.js";
 
 const FAR_PERCENT = "5";
@@ -21,6 +21,9 @@ const accountOf = (order) => order.account ?? state.session.user?.accounts[0]?.a
 
 /** Whether the first price is at or above the second for a buy, at or below it for a sell. */
 const reaches = (order, a, b) => Boolean(a && b) && compare(a, b) * (isBuy(order) ? 1 : -1) >= 0;
+
+/** The edge of the "Band" or the "Collar" on the order's losing side. */
+const edgeOf = (order, kind) => state.protection?.[`${isBuy(order) ? "upper" : "lower"}${kind}`];
 
 function distance(price, asset) {
   const reference = asset.last ?? asset.bid ?? asset.ask;
@@ -76,12 +79,14 @@ function* ofMatching(order, asset) {
     yield error("A post-only order at this price would trade.");
     return;
   }
-  const band = state.protection?.[isBuy(order) ? "upperBand" : "lowerBand"];
-  const passesBand = band && !reaches(order, band, worst);
+  const band = edgeOf(order, "Band");
+  const collar = order.type === "MARKET" && hasMarketCollar() && edgeOf(order, "Collar");
+  const [limiter, edge] = collar && !reaches(order, collar, band) ? ["collar", collar] : ["band", band];
+  const passesBand = edge && !reaches(order, edge, worst);
   if (passesBand) {
     const startsAuction = state.protection.auctionSeconds && order.timeInForce !== "FOK" && !order.minQty;
     yield warning(
-      `It would breach the band at ${band}, and ${startsAuction ? "start a volatility auction" : "be cancelled there"}.`,
+      `It would breach the ${limiter} at ${edge}, and ${startsAuction ? "start a volatility auction" : "be cancelled there"}.`,
     );
   }
   const far = !order.limit && distance(worst, asset);
@@ -139,8 +144,10 @@ function* ofLegs(order, asset) {
 }
 
 function* ofCollar(order, asset) {
-  const edge = asset === state.asset && state.protection?.[isBuy(order) ? "upperCollar" : "lowerCollar"];
-  if (order.type !== "LIMIT" || !edge || reaches(order, edge, order.limit)) return;
+  const edge = asset === state.asset && edgeOf(order, "Collar");
+  const takesBest = order.type === "MARKET_TO_LIMIT" && hasMarketCollar();
+  const limit = takesBest ? asset[isBuy(order) ? "ask" : "bid"] : order.type === "LIMIT" && order.limit;
+  if (!limit || !edge || reaches(order, edge, limit)) return;
   yield error(`The collar allows a ${isBuy(order) ? "buy up" : "sell down"} to ${edge}.`);
 }
 

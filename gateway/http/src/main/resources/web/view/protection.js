@@ -1,7 +1,7 @@
 // The price bands and the collar of the selected instrument, and the time to its next phase.
 
 import { byId, setText } from "../base/dom.js";
-import { draw, hasFairClearing, state } from "../base/state.js";
+import { draw, hasFairClearing, hasMarketCollar, state } from "../base/state.js";
 import { dateAndClock, duration, words } from "../base/words.js";
 import { LineStyle } from "../vendor/lightweight-charts.js";
 import { isNarrow, prices } from "./chart.js";
@@ -30,11 +30,12 @@ draw(["protection", "nextPhase", "time", "marks"], () => {
   byId("protection").hidden = !lowerBand && !lowerCollar && !next;
   setText(byId("bands"), lowerBand && `Bands ${lowerBand} – ${upperBand}`);
   byId("bands").title = auctionSeconds
-    ? "An order that would trade outside them starts a volatility auction"
-    : "Nothing trades outside them";
+    ? "An order that would buy above them, or sell below them, starts a volatility auction"
+    : "No incoming order buys above them, or sells below them";
   if (hasFairClearing() && state.marks.index) byId("bands").title += ". They follow the index, and not the trades";
   setText(byId("collar"), lowerCollar && `Collar ${lowerCollar} – ${upperCollar}`);
   byId("collar").title = "A buy above it, or a sell below it, is rejected";
+  if (hasMarketCollar()) byId("collar").title += ". A market order stops there";
   setText(byId("next-phase"), next && countdown(next));
   byId("next-phase").title = next ? `${dateAndClock(next.time)} UTC` : "";
 });

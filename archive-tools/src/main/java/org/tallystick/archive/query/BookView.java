@@ -11,6 +11,7 @@ import java.util.stream.StreamSupport;
 import org.agrona.collections.IntArrayList;
 import org.tallystick.archive.replay.TermsText;
 import org.tallystick.archive.source.Text;
+import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.Side;
@@ -153,24 +154,30 @@ final class BookView {
                 terms.of(order).strip());
     }
 
-    /** What an uncross would trade where both sides meet: the largest volume first, then the least surplus. */
-    List<String> uncrossPrices() {
+    /**
+     * What an uncross would trade where both sides meet: the largest volume first, then the least surplus.
+     *
+     * @param protection its collar limits market orders; may be null
+     * @param chosen     the auction price, under rules that always try the current price too; otherwise null
+     */
+    List<String> uncrossPrices(PriceProtection protection, Long chosen) {
         record Uncross(long price, BigInteger volume, BigInteger surplus) {}
 
         BigInteger marketBuys = atMarket(Side.BUY);
         BigInteger marketSells = atMarket(Side.SELL);
         Stream<Long> limits = Stream.concat(bids.stream(), asks.stream()).map(level -> level.price);
         return Stream.concat(
-                        limits,
-                        marketBuys.min(marketSells).signum() > 0 && currentPrice != Instrument.NO_PRICE
+                        Stream.concat(limits, Stream.ofNullable(chosen)),
+                        (chosen != null || marketBuys.min(marketSells).signum() > 0)
+                                        && currentPrice != Instrument.NO_PRICE
                                 ? Stream.of(currentPrice)
                                 : Stream.empty())
                 .distinct()
                 .map(price -> {
                     BigInteger buys = sum(bids.stream().filter(level -> level.price >= price))
-                            .add(marketBuys);
+                            .add(isInCollar(protection, true, price) ? marketBuys : BigInteger.ZERO);
                     BigInteger sells = sum(asks.stream().filter(level -> level.price <= price))
-                            .add(marketSells);
+                            .add(isInCollar(protection, false, price) ? marketSells : BigInteger.ZERO);
                     return new Uncross(price, buys.min(sells), buys.subtract(sells));
                 })
                 .filter(each -> each.volume.signum() > 0)
@@ -186,6 +193,10 @@ final class BookView {
                         quantity(each.surplus.abs()),
                         each.surplus.signum() < 0 ? "sell" : "buy"))
                 .toList();
+    }
+
+    private static boolean isInCollar(PriceProtection protection, boolean isBuy, long price) {
+        return protection == null || protection.isInCollar(isBuy, price);
     }
 
     private static BigInteger sum(Stream<Level> levels) {

@@ -34,7 +34,8 @@ public record Explanation(
         boolean isDue = seq <= dueSeq;
         try (StateAt state = StateAt.before(past, event.at().logPosition(), firstSeq, progress)) {
             Situation situation = new Situation(transaction, state, isDue);
-            Reasons.Reason reason = reason(event, situation);
+            Reasons.Reason reason =
+                    transaction.isAtBandEdge ? Reasons.of(event.at().event(), "BAND") : reason(event, situation);
             List<String> why = new ArrayList<>(List.of(reason.text(situation::fact)));
             why.addAll(RunStory.of(
                     past.node(), event, transaction.names, situation.contract(), situation.settlementTerms()));

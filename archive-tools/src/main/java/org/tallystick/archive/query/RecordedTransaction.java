@@ -12,12 +12,17 @@ import org.tallystick.archive.source.Text;
 import org.tallystick.client.EventHandler;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.events.AuctionUncrossedDecoder;
+import org.tallystick.codecs.events.CurrentPriceSetDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.OrderExpiredDecoder;
 import org.tallystick.codecs.events.PhaseChangedDecoder;
+import org.tallystick.codecs.events.ProtectionSetDecoder;
+import org.tallystick.codecs.events.ReferencePriceSetDecoder;
 import org.tallystick.codecs.events.RulesUpgradedDecoder;
+import org.tallystick.codecs.events.TradeBustedDecoder;
+import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
@@ -49,6 +54,15 @@ final class RecordedTransaction implements EventHandler {
 
     /** Null unless the transaction amended an instrument before the asked event. */
     InstrumentAmendedDecoder amendment;
+
+    /** Whether the asked event corrects a price after a trade beyond a band. */
+    boolean isAtBandEdge;
+
+    /** Whether no bust and no reference price has followed the last trade. */
+    private boolean followsTrade;
+
+    /** The last {@code CurrentPriceSet} that a trade caused. */
+    private long edgeSeq;
 
     private FrameHeaderDecoder header;
     private boolean isWhole;
@@ -103,6 +117,7 @@ final class RecordedTransaction implements EventHandler {
         count = 0;
         upgradedTo = null;
         amendment = null;
+        followsTrade = false;
     }
 
     @Override
@@ -120,6 +135,7 @@ final class RecordedTransaction implements EventHandler {
             amendment = new InstrumentAmendedDecoder()
                     .wrapAndApplyHeader(new UnsafeBuffer(copy), 0, new MessageHeaderDecoder());
         }
+        followEdges(eventSeq, templateId);
         boolean isKept = events.size() < MOST_KEPT || eventSeq == seq;
         boolean changesBook = CHANGING_BOOKS.contains(templateId);
         if (!isKept && !changesBook) {
@@ -138,6 +154,19 @@ final class RecordedTransaction implements EventHandler {
         String why = templateId == PhaseChangedDecoder.TEMPLATE_ID ? event.word("phaseReason") : null;
         if (why != null && !"PRICE_BAND".equals(why)) {
             timedPhases.add(event);
+        }
+    }
+
+    private void followEdges(long eventSeq, int templateId) {
+        followsTrade = templateId == TradeDecoder.TEMPLATE_ID
+                || followsTrade
+                        && templateId != TradeBustedDecoder.TEMPLATE_ID
+                        && templateId != ReferencePriceSetDecoder.TEMPLATE_ID;
+        if (followsTrade && templateId == CurrentPriceSetDecoder.TEMPLATE_ID) {
+            edgeSeq = eventSeq;
+        }
+        if (eventSeq == seq) {
+            isAtBandEdge = edgeSeq == (templateId == ProtectionSetDecoder.TEMPLATE_ID ? seq - 1 : seq);
         }
     }
 

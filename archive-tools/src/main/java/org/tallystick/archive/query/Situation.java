@@ -218,7 +218,8 @@ final class Situation {
             case "field" -> badField();
             case "scope" -> String.valueOf(asked.word("limitScope")).toLowerCase(Locale.ROOT);
             case "trader" -> trader();
-            case "band" -> StoppingBand.of(node, asked.at(), instrument(), names.instrument(instrumentId));
+            case "band" -> stoppingBand().band(names.instrument(instrumentId));
+            case "collar" -> stoppingBand().collar(names.instrument(instrumentId));
             case "funding" -> asked.fundingPerLot(contract().units().quoteDecimals());
             case "anchor" -> anchor();
             case "anchored" -> asked.number("anchored") == null ? null : "";
@@ -226,6 +227,10 @@ final class Situation {
             case "principal" -> principal();
             default -> throw new IllegalArgumentException("explanations.txt names the fact " + name);
         };
+    }
+
+    private StoppingBand stoppingBand() {
+        return StoppingBand.of(node, asked.at(), instrument(), rules);
     }
 
     /** The value of the field that a refusal names, else of the usual one. Only the event tells which order of a pair. */
@@ -383,16 +388,19 @@ final class Situation {
                 .set(asked.number("quantity") / contract.units().lotSize());
         long ticks = asked.number("price") / contract.units().tickSize();
         return List.of(Text.of(
-                "The trade is worth %s %s. The instrument's rates are %,d ppm for the maker and %,d for the taker; a participant may have lower ones. The buy paid a fee of %s, and the sell of %s.",
-                new BigDecimal(
-                                contract.value(lots, ticks).toBigInteger(),
-                                contract.units().quoteDecimals())
-                        .toPlainString(),
-                names.asset(instrumentId).text(),
-                contract.terms().makerFeePpm(),
-                contract.terms().takerFeePpm(),
-                fact("event.buyFee"),
-                fact("event.sellFee")));
+                        "The trade is worth %s %s. The instrument's rates are %,d ppm for the maker and %,d for the taker; a participant may have lower ones. The buy paid a fee of %s, and the sell of %s.",
+                        new BigDecimal(
+                                        contract.value(lots, ticks).toBigInteger(),
+                                        contract.units().quoteDecimals())
+                                .toPlainString(),
+                        names.asset(instrumentId).text(),
+                        contract.terms().makerFeePpm(),
+                        contract.terms().takerFeePpm(),
+                        fact("event.buyFee"),
+                        fact("event.sellFee"))
+                + (rules.has(Rules.Feature.ORDER_FEES)
+                        ? " Fees are rounded once for each order, so its earlier fills count."
+                        : ""));
     }
 
     private static String best(BookView book, List<BookView.Level> side) {
@@ -406,7 +414,9 @@ final class Situation {
 
     List<String> uncrossPrices() {
         BookView book = book();
-        List<String> lines = new ArrayList<>(book.uncrossPrices());
+        List<String> lines = new ArrayList<>(book.uncrossPrices(
+                rules.has(Rules.Feature.COLLARED_MARKET_ORDERS) ? instrument().protection() : null,
+                rules.has(Rules.Feature.SINGLE_PRICE_AUCTIONS) ? asked.number("price") : null));
         if (!lines.isEmpty() && rules.has(Rules.Feature.FIRM_AUCTIONS) && book.mayHaveDropouts) {
             lines.add("These volumes count every order in full. The exchange leaves out what linked, reduce-only and"
                     + " unfunded market orders cannot trade.");

@@ -1,61 +1,46 @@
 package org.tallystick.archive.query;
 
 import org.agrona.DirectBuffer;
+import org.tallystick.archive.replay.AggressorBands;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.client.EventHandler;
 import org.tallystick.codecs.PriceProtection;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
-import org.tallystick.codecs.events.OrderAcceptedDecoder;
-import org.tallystick.codecs.events.OrderReplacedDecoder;
-import org.tallystick.codecs.events.OrderRestatedDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
 import org.tallystick.codecs.events.ProtectionSetDecoder;
 import org.tallystick.codecs.events.ReferencePriceSetDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
-import org.tallystick.codecs.events.TradeSideDecoder;
 import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.OrderView;
-import org.tallystick.codecs.types.AggressorSide;
-import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.engine.market.Instrument;
 
 /**
- * The price band that stopped an order. It is fixed before the order's first trade, and earlier orders of the
- * transaction may have moved it, so it is worked out from the events before the one that reports the stop.
+ * The price band and the collar that stopped an order. They are fixed before the order's first trade, and earlier
+ * orders of the transaction may have moved them, so they are worked out from the events before the one that reports the stop.
  */
 final class StoppingBand implements EventHandler {
-    private final PriceProtection protection;
+    private final AggressorBands bands;
     private final int instrumentId;
     private final long stopSeq;
+    private final Rules rules;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TradeDecoder trade = new TradeDecoder();
-    private final OrderRestatedDecoder restated = new OrderRestatedDecoder();
+    private final ProtectionSetDecoder protection = new ProtectionSetDecoder();
+    private final ReferencePriceSetDecoder reference = new ReferencePriceSetDecoder();
     private final OrderView orders = new OrderView();
 
-    /** The order that has traded and is not filled; 0 for none. */
-    private long aggressor;
-
-    private long lower;
-    private long upper;
-
-    private StoppingBand(PriceProtection protection, int instrumentId, long stopSeq) {
-        this.protection = protection;
-        this.instrumentId = instrumentId;
+    private StoppingBand(Instrument instrument, long stopSeq, Rules rules) {
+        bands = new AggressorBands(instrument);
+        instrumentId = instrument.id();
         this.stopSeq = stopSeq;
+        this.rules = rules;
     }
 
-    /**
-     * The edges as text, from the instrument as it was before the transaction; null if no reference price determines
-     * them.
-     */
-    static String of(NodeSource node, EventPlace stop, Instrument instrument, Name name) {
-        PriceProtection before = instrument.protection();
-        PriceProtection copy = new PriceProtection(instrument.definition().tickSize());
-        copy.set(before.settings());
-        copy.references(before.reference(), before.staticReference());
-        copy.anchored(before.isAnchored());
-        StoppingBand band = new StoppingBand(copy, instrument.id(), stop.seq());
+    /** The instrument is as it was before the transaction. */
+    static StoppingBand of(NodeSource node, EventPlace stop, Instrument instrument, Rules rules) {
+        StoppingBand band = new StoppingBand(instrument, stop.seq(), rules);
         try (EventReader reader = new EventReader(node, band)) {
             reader.seekLogPosition(stop.logPosition());
             boolean hasMore = true;
@@ -63,10 +48,24 @@ final class StoppingBand implements EventHandler {
                 hasMore = reader.next();
             }
         }
-        if (band.aggressor == 0) {
-            band.fix(PriceProtection.ABSENT);
+        if (band.bands.aggressor() == 0) {
+            band.bands.fix(PriceProtection.ABSENT);
         }
-        return band.lower == PriceProtection.ABSENT ? null : name.price(band.lower) + " to " + name.price(band.upper);
+        return band;
+    }
+
+    /** The edges of the band as text; null if no reference price determines them. */
+    String band(Name instrument) {
+        return text(bands.band(false), bands.band(true), instrument);
+    }
+
+    /** The same for the collar. */
+    String collar(Name instrument) {
+        return text(bands.collar(false), bands.collar(true), instrument);
+    }
+
+    private static String text(long lower, long upper, Name instrument) {
+        return lower == PriceProtection.ABSENT ? null : instrument.price(lower) + " to " + instrument.price(upper);
     }
 
     @Override
@@ -76,62 +75,23 @@ final class StoppingBand implements EventHandler {
         }
         if (templateId == TradeDecoder.TEMPLATE_ID) {
             if (trade.wrapAndApplyHeader(buffer, offset, header).instrumentId() == instrumentId) {
-                onTrade();
+                bands.onTrade(trade, rules);
             }
-        } else if (templateId == ReferencePriceSetDecoder.TEMPLATE_ID) {
-            onReference(new ReferencePriceSetDecoder().wrapAndApplyHeader(buffer, offset, header));
-        } else if (templateId == ProtectionSetDecoder.TEMPLATE_ID) {
-            onRecentred(new ProtectionSetDecoder().wrapAndApplyHeader(buffer, offset, header));
-        } else if (beginsToMatch(templateId, buffer, offset)) {
+        } else if (movesBands(templateId, buffer, offset)) {
+            bands.onEvent(templateId, buffer, offset);
+        } else if (bands.beginsToMatch(templateId, buffer, offset)) {
             OrderStateDecoder order = orders.of(templateId, buffer, offset);
-            if (order.instrumentId() == instrumentId && order.orderId() != aggressor) {
-                aggressor = 0;
+            if (order.instrumentId() == instrumentId && order.orderId() != bands.aggressor()) {
+                bands.endAggressor();
             }
         }
     }
 
-    /** A new anchor moves the bands before its settlement cycle trades. */
-    private void onReference(ReferencePriceSetDecoder event) {
-        if (event.instrumentId() == instrumentId) {
-            protection.references(event.price(), event.price());
-            protection.anchored(event.anchored() == 1);
-        }
-    }
-
-    /** A bust moves the bands before the stops that it triggers trade. */
-    private void onRecentred(ProtectionSetDecoder event) {
-        if (event.instrumentId() == instrumentId) {
-            protection.references(event.referencePrice(), event.staticReferencePrice());
-        }
-    }
-
-    private boolean beginsToMatch(int templateId, DirectBuffer buffer, int offset) {
-        if (templateId == OrderRestatedDecoder.TEMPLATE_ID) {
-            RestateReason reason =
-                    restated.wrapAndApplyHeader(buffer, offset, header).reason();
-            return reason == RestateReason.ACTIVATED || reason == RestateReason.REPEGGED;
-        }
-        return templateId == OrderAcceptedDecoder.TEMPLATE_ID || templateId == OrderReplacedDecoder.TEMPLATE_ID;
-    }
-
-    private void onTrade() {
-        if (trade.aggressor() == AggressorSide.NONE) {
-            protection.auctioned(trade.price());
-            aggressor = 0;
-            return;
-        }
-        TradeSideDecoder taker = trade.aggressor() == AggressorSide.BUY ? trade.buy() : trade.sell();
-        if (taker.orderId() != aggressor) {
-            fix(trade.price());
-        }
-        aggressor = taker.leavesQty() == 0 ? 0 : taker.orderId();
-        protection.traded(trade.price());
-    }
-
-    /** Without a reference price, the band lies around the best opposite price. */
-    private void fix(long bestOpposite) {
-        boolean hasReference = protection.reference() != PriceProtection.ABSENT;
-        lower = hasReference ? protection.band(false) : protection.bandAround(bestOpposite, false);
-        upper = hasReference ? protection.band(true) : protection.bandAround(bestOpposite, true);
+    /** A new anchor moves them before its settlement cycle trades, and a bust before the stops that it triggers. */
+    private boolean movesBands(int templateId, DirectBuffer buffer, int offset) {
+        return templateId == ReferencePriceSetDecoder.TEMPLATE_ID
+                        && reference.wrapAndApplyHeader(buffer, offset, header).instrumentId() == instrumentId
+                || templateId == ProtectionSetDecoder.TEMPLATE_ID
+                        && protection.wrapAndApplyHeader(buffer, offset, header).instrumentId() == instrumentId;
     }
 }

@@ -12,6 +12,7 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.archive.replay.ReferenceData;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
@@ -63,7 +64,8 @@ final class Books {
     private final CustomerRules customers = new CustomerRules(names);
     private final Int2ObjectHashMap<Contract> spot = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<DerivativeBooks> derivatives = new Int2ObjectHashMap<>();
-    final MarketRules market = new MarketRules(names, derivatives::containsKey);
+    final MarketRules market =
+            new MarketRules(names, derivatives::containsKey, id -> sizes.of(id).tick());
     private final Long2ObjectHashMap<HoldingOrder> orders = new Long2ObjectHashMap<>();
     private final Set<AssetBooks> changedAssets = new LinkedHashSet<>();
     private final Set<DerivativeBooks> changedDerivatives = new LinkedHashSet<>();
@@ -77,8 +79,16 @@ final class Books {
     private final TransferBookedDecoder transfer = new TransferBookedDecoder();
     private final PositionChangedDecoder position = new PositionChangedDecoder();
 
-    /** A spot order that counts. A buy without a limit has 0. */
-    private record HoldingOrder(int instrumentId, int accountId, boolean isBuy, long limit, long leavesQty) {}
+    /** Whether fees and holds are rounded once for each order. */
+    private boolean roundsOnce;
+
+    /** A spot order that counts. A buy without a limit has 0. Rounding its fees may have prepaid part of a unit. */
+    private record HoldingOrder(
+            int instrumentId, int accountId, boolean isBuy, long limit, long leavesQty, int prepaid) {
+        HoldingOrder with(long newLeavesQty, int newPrepaid) {
+            return new HoldingOrder(instrumentId, accountId, isBuy, limit, newLeavesQty, newPrepaid);
+        }
+    }
 
     /** The ledger as an engine has loaded it from a snapshot. Throws {@link Imbalance} if it breaks an invariant. */
     static Books of(ExchangeEngine engine) {
@@ -105,6 +115,7 @@ final class Books {
             saved.onRecord(fields);
             books.customers.learn(fields);
         });
+        books.recountHolds(books.roundsOnce);
         books.checkAtEndOfTransaction();
         return books;
     }
@@ -119,6 +130,23 @@ final class Books {
             change(fields, event.header().engineTime());
         }
         solvency.onEvent(fields, event.header());
+        if (roundsOnce != solvency.isInForce(Rules.Feature.ORDER_FEES)) {
+            recountHolds(!roundsOnce);
+        }
+    }
+
+    /** Works out every hold again, under these rules and with what each order has prepaid. */
+    private void recountHolds(boolean hasOrderFees) {
+        Map<Long, HoldingOrder> all = new TreeMap<>();
+        orders.forEachLong(all::put);
+        all.values().forEach(order -> needHold(order, -1));
+        orders.clear();
+        roundsOnce = hasOrderFees;
+        all.forEach((orderId, order) -> put(orderId, order.with(order.leavesQty, prepaid(orderId)), Standing.ACTIVE));
+    }
+
+    private int prepaid(long orderId) {
+        return customers.rounding.prepaid(orderId);
     }
 
     /** All that an order or a trade needs where the exchange has no assets. */
@@ -319,7 +347,7 @@ final class Books {
         DerivativeBooks derivative = derivatives.get(event.instrumentId());
         Contract contract = derivative == null ? spot.get(event.instrumentId()) : derivative.contract;
         if (contract != null) {
-            customers.onTrade(event, contract, assets.get(contract.terms().quoteAssetId()));
+            customers.onTrade(event, contract, assets.get(contract.terms().quoteAssetId()), roundsOnce);
         }
         if (spot.containsKey(event.instrumentId())) {
             onFill(event.buy());
@@ -333,14 +361,14 @@ final class Books {
             throw new Imbalance(
                     "order " + OrderNumber.text(side.orderId()) + " trades without a hold", "a live order that counts");
         }
-        put(
-                side.orderId(),
-                new HoldingOrder(order.instrumentId, order.accountId, order.isBuy, order.limit, side.leavesQty()),
-                Standing.ACTIVE);
+        put(side.orderId(), order.with(side.leavesQty(), prepaid(side.orderId())), Standing.ACTIVE);
     }
 
     private void onOrder(int templateId, DirectBuffer buffer, int offset) {
         OrderStateDecoder order = view.of(templateId, buffer, offset);
+        if (order != null && order.leavesQty() == 0) {
+            customers.rounding.forget(order.orderId());
+        }
         if (order != null && spot.containsKey(order.instrumentId())) {
             OrderTermsDecoder terms = view.terms(templateId, buffer, offset);
             long limit = terms != null && order.ordType() == OrdType.PEGGED ? terms.pegLimit() : order.price();
@@ -351,7 +379,8 @@ final class Books {
                             order.accountId(),
                             order.side() == Side.BUY,
                             Math.max(0, limit),
-                            order.leavesQty()),
+                            order.leavesQty(),
+                            prepaid(order.orderId())),
                     terms == null ? Standing.ACTIVE : terms.standing());
         }
     }
@@ -372,14 +401,12 @@ final class Books {
         Contract contract = spot.get(order.instrumentId);
         ExactNumber lots =
                 new ExactNumber().set(order.leavesQty / contract.units().lotSize());
+        long ticks = order.limit / contract.units().tickSize();
+        ExactNumber hold = roundsOnce
+                ? contract.orderHold(lots, order.isBuy, ticks, order.prepaid)
+                : contract.hold(lots, order.isBuy, ticks);
         asset(order.isBuy ? contract.terms().quoteAssetId() : contract.terms().baseAssetId())
-                .needHold(
-                        order.accountId,
-                        contract.hold(
-                                        lots,
-                                        order.isBuy,
-                                        order.limit / contract.units().tickSize())
-                                .multiply(sign));
+                .needHold(order.accountId, hold.multiply(sign));
     }
 
     void checkAtEndOfTransaction() {

@@ -4,12 +4,14 @@ import static java.math.BigInteger.valueOf;
 
 import java.math.BigInteger;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.events.TradeSideDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.Name;
@@ -21,10 +23,11 @@ import org.tallystick.codecs.types.TransferKind;
 
 /** Follows freezes, closures and own fee rates, and checks payments, orders and fees against them. */
 final class CustomerRules {
-    private static final BigInteger MILLION = valueOf(1_000_000);
     private static final Rates NO_RATES = new Rates(ClearingTerms.ABSENT, ClearingTerms.ABSENT);
     private static final Set<TransferKind> PAYMENTS =
             EnumSet.of(TransferKind.DEPOSIT, TransferKind.WITHDRAWAL, TransferKind.TRANSFER, TransferKind.TO_SHARD);
+
+    final FeeRounding rounding = new FeeRounding();
 
     private final Names names;
     private final IntHashSet frozenParticipants = new IntHashSet();
@@ -41,6 +44,15 @@ final class CustomerRules {
 
     private record Rates(int maker, int taker) {}
 
+    /** One side of a trade, with the fee that the event states. */
+    private record Fill(
+            long tradeId, long orderId, int accountId, Rates rates, long fee, boolean isLast, boolean mayBeCut) {
+        /** In {@link Contract#FEE_PARTS}; negative for a rebate. */
+        long rate(boolean isAuction, boolean isTaker) {
+            return isAuction ? Math.max(0, rates.maker + rates.taker) : 2L * (isTaker ? rates.taker : rates.maker);
+        }
+    }
+
     CustomerRules(Names names) {
         this.names = names;
     }
@@ -52,6 +64,7 @@ final class CustomerRules {
             case "MoneyHoldChanged", "MoneyHoldRecord" -> {
                 isMoneyHeld = from.number("held") != 0;
             }
+            case "FeeRemainderRecord" -> rounding.restore(from);
             case "FreezeRecord" -> freeze(from, true);
             case "FreezeChanged" -> freeze(from, from.number("frozen") != 0);
             case "FeeRatesSet", "FeeRatesRecord" ->
@@ -111,28 +124,64 @@ final class CustomerRules {
         }
     }
 
-    /** On a derivative, an account that is short of cash pays less than its rate. */
-    void onTrade(TradeDecoder trade, Contract contract, AssetBooks quote) {
+    /** Checks the fee of the side that pays first, and then the other's fee or rebate. */
+    void onTrade(TradeDecoder trade, Contract contract, AssetBooks quote, boolean roundsOnce) {
         boolean hasFees = trade.buyFee() != TradeDecoder.buyFeeNullValue();
-        long[] fees = {hasFees ? trade.buyFee() : 0, hasFees ? trade.sellFee() : 0};
+        boolean isAuction = trade.aggressor() == AggressorSide.NONE;
         BigInteger value = valueOf(trade.quantity() / contract.units().lotSize())
                 .multiply(valueOf(trade.price() / contract.units().tickSize()))
                 .multiply(valueOf(contract.tickValue()));
-        for (int side = 0; side < 2 && wrongFee == null; side++) {
-            int accountId = (side == 0 ? trade.buy() : trade.sell()).accountId();
-            Rates rates = ratesOf(accountId, contract.terms());
-            boolean isTaker = trade.aggressor() == (side == 0 ? AggressorSide.BUY : AggressorSide.SELL);
-            BigInteger due = trade.aggressor() == AggressorSide.NONE
-                    ? share(value, Math.max(0, rates.maker + rates.taker), MILLION.shiftLeft(1))
-                    : share(value, isTaker ? rates.taker : rates.maker, MILLION)
-                            .max(valueOf(isTaker ? 0 : -fees[1 - side]));
-            int excess = valueOf(fees[side]).compareTo(due);
-            if (excess > 0 || excess < 0 && (fees[side] < 0 || !contract.terms().isDerivative())) {
-                wrongFee = Imbalance.ofTerms(
-                        names.ownedAccount(accountId) + " pays a fee of " + quote.amount(fees[side]) + " for trade "
-                                + OrderNumber.text(trade.tradeId()),
-                        quote.amount(due) + ", by the rates in force");
+        Fill buy = fill(trade.buy(), hasFees ? trade.buyFee() : 0, trade, contract);
+        Fill sell = fill(trade.sell(), hasFees ? trade.sellFee() : 0, trade, contract);
+        Fill first = trade.aggressor() == AggressorSide.SELL ? sell : buy;
+        Fill second = trade.aggressor() == AggressorSide.SELL ? buy : sell;
+        boolean isCut = charge(first, value.multiply(valueOf(first.rate(isAuction, true))), quote);
+        long rate = second.rate(isAuction, false);
+        if (rate >= 0) {
+            charge(second, value.multiply(valueOf(rate)), quote);
+        } else {
+            boolean accrues = roundsOnce && !isCut;
+            long capped = roundsOnce ? Math.min(-rate, first.rate(false, true)) : -rate;
+            BigInteger most = valueOf(first.fee).add(valueOf(accrues ? quote.balance(LedgerAccount.FEES, 0) : 0));
+            BigInteger rebate = rounding.rebate(second.orderId, value.multiply(valueOf(capped)), accrues);
+            expect(second, rebate.min(most).negate(), quote);
+        }
+        for (Fill each : List.of(buy, sell)) {
+            if (!roundsOnce || each.isLast) {
+                rounding.forget(each.orderId);
             }
+        }
+    }
+
+    private Fill fill(TradeSideDecoder side, long fee, TradeDecoder trade, Contract contract) {
+        return new Fill(
+                trade.tradeId(),
+                side.orderId(),
+                side.accountId(),
+                ratesOf(side.accountId(), contract.terms()),
+                fee,
+                side.leavesQty() == 0,
+                contract.terms().isDerivative());
+    }
+
+    /** Checks a fee, and returns whether it was cut: on a derivative, an account that is short of cash pays less. */
+    private boolean charge(Fill fill, BigInteger exact, AssetBooks quote) {
+        BigInteger due = rounding.charge(fill.orderId, exact);
+        boolean isCut = fill.mayBeCut && fill.fee >= 0 && valueOf(fill.fee).compareTo(due) < 0;
+        if (isCut) {
+            rounding.onCut(fill.orderId);
+        } else {
+            expect(fill, due, quote);
+        }
+        return isCut;
+    }
+
+    private void expect(Fill fill, BigInteger due, AssetBooks quote) {
+        if (wrongFee == null && !due.equals(valueOf(fill.fee))) {
+            wrongFee = Imbalance.ofTerms(
+                    names.ownedAccount(fill.accountId) + " pays a fee of " + quote.amount(fill.fee) + " for trade "
+                            + OrderNumber.text(fill.tradeId),
+                    quote.amount(due) + ", by the rates in force");
         }
     }
 
@@ -145,12 +194,6 @@ final class CustomerRules {
 
     private static int lower(int own, int usual) {
         return own == ClearingTerms.ABSENT ? usual : Math.min(own, usual);
-    }
-
-    /** Rounded in the exchange's favour. */
-    private static BigInteger share(BigInteger value, int parts, BigInteger whole) {
-        BigInteger[] split = value.multiply(valueOf(parts)).divideAndRemainder(whole);
-        return split[1].signum() > 0 ? split[0].add(BigInteger.ONE) : split[0];
     }
 
     void checkAtEndOfTransaction() {

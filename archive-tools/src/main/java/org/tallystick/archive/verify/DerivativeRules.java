@@ -4,7 +4,6 @@ import static java.math.BigInteger.valueOf;
 import static org.tallystick.codecs.Rules.Feature.FAIR_CLEARING;
 import static org.tallystick.codecs.Rules.Feature.FIRM_AUCTIONS;
 import static org.tallystick.codecs.Rules.Feature.LASTING_STOPS;
-import static org.tallystick.codecs.Rules.Feature.MEASURED_GUARDS;
 import static org.tallystick.codecs.Rules.Feature.SOLVENCY;
 
 import java.math.BigInteger;
@@ -128,7 +127,7 @@ final class DerivativeRules {
 
     private void checkFairMark(EventFields event, MarkKind kind, long mark, long nowNs) {
         if (kind == MarkKind.FUNDING) {
-            funding.checkPayment(event, inForce.test(MEASURED_GUARDS), nowNs);
+            funding.checkPayment(event, inForce, nowNs);
             if (exposures.all().stream().anyMatch(each -> each.unsettledLoss().signum() != 0)) {
                 throw Imbalance.ofRule(
                         "funding is mixed with unsettled amounts", "that a PRE_FUNDING cycle settles them first");

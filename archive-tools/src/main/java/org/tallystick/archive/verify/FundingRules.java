@@ -9,6 +9,8 @@ import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.events.MarkSetDecoder;
 
@@ -19,7 +21,7 @@ final class FundingRules {
     private static final BigInteger BILLION = BigInteger.TEN.pow(DECIMALS);
     private static final int MOST_PARTS = 8;
 
-    /** The highest rate that a guarded command may pay in parts, 0.75%. */
+    /** The highest rate that a guarded command may pay beyond one step, 0.75%. */
     private static final long MOST_IN_PARTS = 7_500_000;
 
     private static final Forecast NO_FORECAST = new Forecast(ABSENT, ABSENT);
@@ -157,7 +159,7 @@ final class FundingRules {
     }
 
     /** Checks the {@code MarkSet} of a funding cycle. */
-    void checkPayment(EventFields event, boolean allowsParts, long nowNs) {
+    void checkPayment(EventFields event, Predicate<Rules.Feature> inForce, long nowNs) {
         long rate = event.number("rate");
         long scheduledNs = event.numberOr("scheduledTime", ABSENT);
         if (!valuation.isPerpetual || rate == ABSENT && index == Valuation.NONE) {
@@ -172,15 +174,23 @@ final class FundingRules {
             }
             schedule(nowNs);
         }
-        if (rate != ABSENT && prices.isGuarded() && !valuation.isWithinStep(BigDecimal.valueOf(rate, DECIMALS))) {
-            throw Imbalance.ofRule(
-                    "the funding rate " + decimal(valueOf(rate), 0) + " moves more than a step",
-                    "that the price guard rejects it");
-        }
         if (rate != ABSENT) {
-            checkPart(rate, allowsParts && prices.isGuarded());
+            checkGiven(rate, inForce);
         }
         expectPerLot(event, duePerLot(rate, nowNs));
+    }
+
+    private void checkGiven(long rate, Predicate<Rules.Feature> inForce) {
+        boolean isWhole = inForce.test(Rules.Feature.WHOLE_FUNDING);
+        int steps = isWhole && Math.abs(rate) <= MOST_IN_PARTS ? MOST_PARTS : 1;
+        BigDecimal perStep = BigDecimal.valueOf(rate, DECIMALS).divide(BigDecimal.valueOf(steps));
+        if (prices.isGuarded() && !valuation.isWithinStep(perStep)) {
+            throw Imbalance.ofRule(
+                    "the funding rate " + decimal(valueOf(rate), 0) + " moves more than "
+                            + (steps == 1 ? "a step" : steps + " steps"),
+                    "that the price guard rejects it");
+        }
+        checkPart(rate, !isWhole && inForce.test(Rules.Feature.MEASURED_GUARDS) && prices.isGuarded());
     }
 
     private void checkPart(long rate, boolean allowsParts) {

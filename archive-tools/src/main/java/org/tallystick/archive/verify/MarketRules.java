@@ -1,6 +1,7 @@
 package org.tallystick.archive.verify;
 
 import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
 import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.events.ClockResetDecoder;
@@ -29,9 +30,9 @@ final class MarketRules {
     private final OrderCancelledDecoder cancelled = new OrderCancelledDecoder();
     private final OrderRestatedDecoder restated = new OrderRestatedDecoder();
 
-    MarketRules(Names names, IntPredicate isDerivative) {
+    MarketRules(Names names, IntPredicate isDerivative, IntToLongFunction tickSizes) {
         makers = new MakerRules(names);
-        prices = new CurrentPrices(names, isDerivative);
+        prices = new CurrentPrices(names, isDerivative, tickSizes);
     }
 
     /** Continues from an engine that has just loaded a snapshot. */
@@ -75,6 +76,7 @@ final class MarketRules {
 
     private void onOrder(EventFrame event, OrderStateDecoder order) {
         int templateId = event.templateId();
+        prices.onOrder(event, order);
         if (templateId == OrderAcceptedDecoder.TEMPLATE_ID) {
             makers.onAccepted(order);
         } else if (templateId == OrderCancelledDecoder.TEMPLATE_ID) {

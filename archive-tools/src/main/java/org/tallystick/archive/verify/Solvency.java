@@ -53,7 +53,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.codecs.types.TransferKind;
 
 /**
- * Checks from the events alone what versions 4 to 6 of {@code docs/reference/clearing.md} add, and throws an {@link Imbalance} where one breaks
+ * Checks from the events alone what versions 4 to 7 of {@code docs/reference/clearing.md} add, and throws an {@link Imbalance} where one breaks
  * a rule. It sees each event after the ledger has booked it.
  */
 final class Solvency {
@@ -106,7 +106,7 @@ final class Solvency {
         derivatives.put(id, new DerivativeRules(new Valuation(id, names.symbol(id), contract), cover, this::isInForce));
     }
 
-    private boolean isInForce(Rules.Feature feature) {
+    boolean isInForce(Rules.Feature feature) {
         return rules.has(feature);
     }
 
@@ -283,8 +283,10 @@ final class Solvency {
     }
 
     private Stream<Exposure> stalePositions(Cover cover, int accountId, long nowNs) {
+        boolean countsOrders = rules.has(Rules.Feature.RISK_LOCKS);
         return cover.of(accountId).stream()
-                .filter(each -> each.lots.signum() != 0 && pricesOf(each).isStale(nowNs));
+                .filter(each -> (countsOrders || each.lots.signum() != 0)
+                        && pricesOf(each).isStale(nowNs));
     }
 
     private PriceRules pricesOf(Exposure exposure) {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.tallystick.archive.scenario.ChangingDay;
 import org.tallystick.archive.scenario.ClearedDay;
+import org.tallystick.archive.scenario.EdgeDay;
 import org.tallystick.archive.scenario.FairDay;
 import org.tallystick.archive.scenario.OrderTypesDay;
 import org.tallystick.archive.scenario.ProtectedDay;
@@ -91,6 +92,8 @@ class ExplainGoldenTest {
                 differing(TakeoverDay.play(new Scenario(ClockMode.LOG), 1), "SITE .*")
                         .replaceFirst("(?s)^.*?\\n(?=RESTORED)", ""));
         TEXTS.put("fair clearing", differing(new FairDay(ClockMode.LOG).node, "DEBT cat REPAID.*"));
+        TEXTS.put(
+                "band edges", differing(new EdgeDay().node, "UNCROSSED.*").replaceFirst("(?s)^.*?\\n(?=UPGRADED)", ""));
         TEXTS.put("quoting", differing(new QuotingDay(ClockMode.LOG).node, "TRIGGERED .* stop=11.*"));
         TEXTS.put("venue changes", differing(new ChangingDay(ClockMode.LOG).node, "DELISTED.*|.*HAS_FUNDS.*"));
         Scenario day = new OrderTypesDay(ClockMode.LOG).node;

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.archive.replay.FrameLines;
 import org.tallystick.archive.scenario.ChangingDay;
+import org.tallystick.archive.scenario.EdgeDay;
 import org.tallystick.archive.scenario.FairDay;
 import org.tallystick.archive.scenario.FirmDay;
 import org.tallystick.archive.scenario.Scenario;
@@ -34,7 +35,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.testing.Golden;
 import org.tallystick.testing.Seeded;
 
-/** Records of versions 4 to 6 pass, and no longer do when they are changed so that the sums still balance. */
+/** Records of versions 4 to 7 pass, and no longer do when they are changed so that the sums still balance. */
 final class SolvencyCheckTest {
     private static final Scenario DAY =
             new SolventDay(ClockMode.LOG).withForgottenReferences().pay(104).pay(103).node;
@@ -44,6 +45,8 @@ final class SolvencyCheckTest {
     private static final List<String> FAIR_LINES = lines(FAIR);
     private static final Scenario FIRM = new FirmDay().withUncrossInParts().node;
     private static final List<String> FIRM_LINES = lines(FIRM);
+    private static final Scenario EDGE = new EdgeDay().node;
+    private static final List<String> EDGE_LINES = lines(EDGE);
 
     /** The first event whose line matches, and the value that a field gets; without one, the event is left out. */
     private static final String FORGERIES = """
@@ -345,6 +348,33 @@ final class SolvencyCheckTest {
     }
 
     @Test
+    void shouldAcceptVersion7FromAnyEventOn() {
+        assertEquals(
+                VerifyReport.Outcome.OK, check(EDGE, 1, event -> {}).run.outcome(), () -> found(EDGE, 1, event -> {}));
+        for (long seq : events(EDGE_LINES, "(TRADE|MARK)")) {
+            assertEquals("", found(EDGE, seq, event -> {}));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            GENESIS     ; BOOKED RELEASE 7 WON                  ; is 710 WON
+            GENESIS     ; CLEARING SALT | makerFeePpm -2500     ; pays a fee of 0 WON for trade #4
+            ACCEPTED #6 ; TRADE #5 | buyFee 0 & BOOKED REBATE   ; pays a fee of 0 WON for trade #5
+            GENESIS     ; CURRENT_PRICE                         ; expected CurrentPriceSet with 105
+            ACCEPTED #9 ; CURRENT_PRICE | price 115             ; becomes 115
+            ACCEPTED #9 ; PROTECTION .* reference=105           ; expected ProtectionSet with 105
+            GENESIS     ; PROTECTION | dynamicBand 200000       ; or a trade beyond a band
+            GENESIS     ; MARK .* FUNDING | rate 7500001        ; moves more than a step
+            GENESIS     ; BOOKED WITHDRAWAL | amount 86957 fromBalance 10999 toBalance -13043 ; the 10000 WON that stale prices lock
+            """)
+    void shouldFindABrokenRuleOfVersion7(String from, String forgery, String expected) {
+        String found = found(EDGE, events(EDGE_LINES, from)[0], forge(EDGE_LINES, forgery));
+
+        assertTrue(found.contains(expected), found);
+    }
+
+    @Test
     void shouldAcceptVersion5FromAnyEventOn() {
         assertEquals(
                 VerifyReport.Outcome.OK, check(FAIR, 1, event -> {}).run.outcome(), () -> found(FAIR, 1, event -> {}));
@@ -357,7 +387,8 @@ final class SolvencyCheckTest {
     @CsvSource({
         "999, 5, CLOSED_OUT DELEVERAGED UNPAID MARGIN_CALL POSITION_REDUCED PRICE_HELD TRIGGERED AMENDED",
         "20, 5, REFUND REPAID WRITTEN_OFF PRE_FUNDING NEXT_FUNDING ANCHORED CLOCK_RESET POSITION_REDUCED",
-        "20, 6, PRICE_HELD NEXT_FUNDING ANCHORED UNCROSSED POSITION_REDUCED"
+        "20, 6, PRICE_HELD NEXT_FUNDING ANCHORED UNCROSSED POSITION_REDUCED",
+        "20, 7, PRICE_HELD NEXT_FUNDING ANCHORED UNCROSSED POSITION_REDUCED CURRENT_PRICE"
     })
     void shouldAcceptRandomMarketsFromTheStartAndFromASnapshot(int upgradeStep, int version, String words) {
         Set<String> seen = new HashSet<>();

@@ -29,6 +29,8 @@ import picocli.CommandLine.Command;
             "docs/operating/upgrading.md.",
             "Version 5 limits the work that one trader can cause, and clears derivatives more fairly.",
             "Version 6 stops rigged auctions and blocked books, and locks only the money that is at risk.",
+            "Version 7 stops market orders at the collar, lets every resting order trade at its price, and rounds",
+            "an order's fee once. A derivative's reference price then lasts only until the next index price.",
             "From version 3, every derivative is settled at its mark. That can cancel orders, and liquidate or",
             "deleverage open positions, so give fresh marks and run funding first."
         },

@@ -164,6 +164,18 @@ public final class DictionaryCommand extends DeskCommand {
         return symbol == null ? ShardScope.NAMED : ShardScope.one(shards -> ofPool(shards, symbol));
     }
 
+    /** A further line for the answer; empty for most commands. */
+    private String remark() {
+        if (!"instrument reference".equals(definition.terminal())) {
+            return "";
+        }
+        String symbol = arguments.get(definition.first(FieldKind.INSTRUMENT)).getValue();
+        String lifetime = new SettlementView(
+                        directory().cleared(directory().instrument(symbol).id()))
+                .referenceLifetime(desk().rulesVersion());
+        return lifetime == null ? "" : System.lineSeparator() + lifetime;
+    }
+
     private int ofPool(ShardSearch shards, String symbol) {
         boolean isAsset = shards.askUntil(desk -> desk.directory().assets(), any -> true).values().values().stream()
                 .flatMap(List::stream)
@@ -205,7 +217,7 @@ public final class DictionaryCommand extends DeskCommand {
                             : json.put("alreadyBooked", request.isRepeated()));
         }
         String result = request.isRepeated() ? "already booked" : "done";
-        return print(parts.isEmpty() ? result : result + ": " + String.join(", ", parts));
+        return print(parts.isEmpty() ? result : result + ": " + String.join(", ", parts) + remark());
     }
 
     /** A parameter's text, or null. No list has the present value of a setting, so each setting must be stated. */

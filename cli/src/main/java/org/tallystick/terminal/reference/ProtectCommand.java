@@ -88,6 +88,10 @@ final class ProtectCommand extends DeskCommand {
             return print(json(now, cleared));
         }
         TextTable table = now.addTo(new TextTable("symbol", symbol));
+        String lifetime = new SettlementView(cleared).referenceLifetime(desk().rulesVersion());
+        if (lifetime != null && now.isProtected()) {
+            table.row("note", lifetime);
+        }
         if (SafeguardsView.appliesTo(cleared)) {
             new SafeguardsView(cleared).addTo(now.isProtected() ? table : table.row("collar, bands", "none"));
         } else if (!now.isProtected()) {

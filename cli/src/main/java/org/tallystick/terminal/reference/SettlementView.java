@@ -39,6 +39,20 @@ record SettlementView(ClearedInstrument instrument) {
         }
     }
 
+    /** How long an operator's reference price lasts, as a sentence; null unless index prices replace it. */
+    String referenceLifetime(int rulesVersion) {
+        if (instrument == null
+                || instrument.index() == null
+                || !new Rules(rulesVersion).has(Rules.Feature.RESETTING_ANCHORS)) {
+            return null;
+        }
+        return "A reference price lasts until the next index price."
+                + (isPerpetual()
+                        ? ""
+                        : " To keep a distance from the index, set a basis: tally money basis " + instrument.symbol()
+                                + " PERCENT");
+    }
+
     /** Adds a row with a name and a value for each. */
     void addTo(TextTable table) {
         SettlementTerms terms = instrument.settlementTerms();

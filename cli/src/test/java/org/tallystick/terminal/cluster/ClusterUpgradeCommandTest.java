@@ -82,7 +82,7 @@ final class ClusterUpgradeCommandTest implements ConnectionListener, SessionList
         cluster.snapshot(LocalCluster.TIMEOUT);
         restart(missing);
         restart(leader);
-        upgrade(ExitCodes.DONE, "version 6 of the rules from now on", "--dir=" + dir);
+        upgrade(ExitCodes.DONE, "version 7 of the rules from now on", "--dir=" + dir);
         upgrade(ExitCodes.DONE, "already", "--members=" + members);
         assertEquals(RejectReason.NONE, enterStop());
 
@@ -91,7 +91,7 @@ final class ClusterUpgradeCommandTest implements ConnectionListener, SessionList
         assertEquals(RejectReason.NONE, enterStop());
         await(() -> cluster.glance().nodes().stream()
                 .allMatch(node ->
-                        node.market().rulesVersion() == 6 && node.market().orders() == 2));
+                        node.market().rulesVersion() == 7 && node.market().orders() == 2));
         cluster.close();
         assertEquals(
                 List.of(),

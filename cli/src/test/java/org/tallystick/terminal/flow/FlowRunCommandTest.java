@@ -69,8 +69,8 @@ final class FlowRunCommandTest {
                                 "deleveraged: 42.9%; margin that liquidated traders kept: 84.3%; result of the insurance funds: 3.29 USD"),
                 out::toString);
         assertTrue(Files.readString(results.resolve("summary.json")).contains("\"margin_kept_percent\" : \"84.3\""));
-        assertEquals(CommandLine.ExitCode.USAGE, run(example, "--out", results, "--rules", "7"));
-        assertTrue(err.toString().contains("expected 3 to 6 but was '7'"), err::toString);
+        assertEquals(CommandLine.ExitCode.USAGE, run(example, "--out", results, "--rules", "8"));
+        assertTrue(err.toString().contains("expected 3 to 7 but was '8'"), err::toString);
     }
 
     @Test

@@ -577,6 +577,9 @@ final class MoneyCommandsTest {
         assertRefused("money basis HAY 12", "BAD_VALUE", "10");
         seat.type("money basis HAY 12 --max 15", "money basis HAY +3").done();
         assertEquals("", seat.type("instrument show HAY").err());
+        for (String command : List.of("reference HAY 103", "protect HAY --collar 20 --reference 103")) {
+            seat.type("instrument " + command).says("until the next index price", "tally money basis HAY PERCENT");
+        }
     }
 
     @Test

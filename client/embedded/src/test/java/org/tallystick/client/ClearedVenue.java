@@ -150,13 +150,17 @@ final class ClearedVenue implements AutoCloseable {
         upgrade(Rules.NEWEST.version());
     }
 
-    /** To version 5 or newer. */
+    /** To version 5, or to the newest. */
     void upgrade(int version) {
         if (!isFair) {
             venue.exchange.stateRules();
         }
         client.connection().sendRulesUpgrade(version);
-        client.await("the upgrade", version == 5 ? feed.ledger()::hasSafeguards : feed.ledger()::measuresLocks);
+        client.await(
+                "the upgrade",
+                version == 5
+                        ? feed.ledger()::hasSafeguards
+                        : () -> feed.ledger().follows(Rules.Feature.ORDER_FEES));
         isFair = true;
     }
 

@@ -132,18 +132,18 @@ class FundsTest {
         bob.place(bob.order(spot).sell(4).limit(10_00)).join();
 
         OrderCost cost = ann.funds().cost(spot, Side.BUY, 10, 10_01).join();
-        assertEquals("100.10 0.26 100.40 899.60", text(cost.value(), cost.takerFee(), cost.needed(), cost.available()));
+        assertEquals("100.10 0.26 100.36 899.64", text(cost.value(), cost.takerFee(), cost.needed(), cost.available()));
 
         long id = ann.order(spot).buy(10).limit(10_01).send();
         Balance balance = ann.funds().balances().join().get(1);
-        assertEquals("959.90 60.24 899.66", text(balance.balance(), balance.hold(), balance.available()));
+        assertEquals("959.90 60.22 899.68", text(balance.balance(), balance.hold(), balance.available()));
         assertEquals("10 10", text(ann.dialog(id).lastFee(), ann.dialog(id).fees()));
         assertEquals(new BigDecimal("39.96"), bob.funds().available(usd).join());
 
         TradingException refused = assertThrows(
                 TradingException.class,
                 () -> ann.await(ann.place(ann.order(spot).buy(100).limit(9_00))));
-        assertTrue(refused.getMessage().contains("the account lacks 3.34 USD"), refused::getMessage);
+        assertTrue(refused.getMessage().contains("the account lacks 2.57 USD"), refused::getMessage);
 
         List<String> entries = new ArrayList<>();
         long next = ann.funds()
@@ -153,8 +153,8 @@ class FundsTest {
         assertEquals(
                 List.of(
                         "DEPOSIT 1000.00 USD",
-                        "HOLD -100.40 USD",
-                        "RELEASE 40.16 USD",
+                        "HOLD -100.36 USD",
+                        "RELEASE 40.14 USD",
                         "TRADE 4 ABC",
                         "TRADE -40.00 USD",
                         "FEE -0.10 USD"),

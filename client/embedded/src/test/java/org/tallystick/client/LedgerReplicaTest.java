@@ -53,7 +53,7 @@ import org.tallystick.testing.Seeded;
 
 /** What the events say of money, against what the engine lists and reports. */
 class LedgerReplicaTest {
-    private static final int SEEDS = Integer.getInteger("tallystick.seeds", 5);
+    private static final int SEEDS = Integer.getInteger("tallystick.seeds", 6);
     private static final int STEPS = 1200;
     private static final int STEPS_A_CHECK = 20;
     private static final String FUTURE = ClearedVenue.symbol(ClearedVenue.FUTURE);
@@ -132,11 +132,11 @@ class LedgerReplicaTest {
                 "what never happened");
     }
 
-    /** Of five seeds, one has each of the versions 3 to 6, and one is upgraded from 3 to 5, and then to 6. */
+    /** Of six seeds, one has each of the versions 3 to 7, and one is upgraded from 3 to 5, and then to the newest. */
     private void trade(long seed) {
         Random random = new Random(seed);
         try (ClearedVenue venue = new ClearedVenue(
-                random, ClearedVenue.RING_BYTES, List.of(5, 4, 3, 3, 6).get(Math.floorMod(seed, 5)))) {
+                random, ClearedVenue.RING_BYTES, List.of(5, 4, 3, 3, 6, 7).get(Math.floorMod(seed, 6)))) {
             Watcher watcher = new Watcher(venue.feed);
             venue.feed.tap((seq, topic, templateId, buffer, offset, length) -> note(templateId, buffer, offset));
             RandomClearing trading = new RandomClearing(random, venue);
@@ -147,10 +147,10 @@ class LedgerReplicaTest {
             venue.feed.tap(resumed.input());
             venue.assertListsEqual(resumed.ledger(), "restored, seed " + seed);
             for (int step = STEPS / 2; step < STEPS; step++) {
-                if (Math.floorMod(seed, 5) == 2 && step == STEPS / 2 + STEPS_A_CHECK) {
+                if (Math.floorMod(seed, 6) == 2 && step == STEPS / 2 + STEPS_A_CHECK) {
                     watcher.liquidations.clear();
                     venue.upgrade(5);
-                } else if (Math.floorMod(seed, 5) == 2 && step == STEPS - 2 * STEPS_A_CHECK) {
+                } else if (Math.floorMod(seed, 6) == 2 && step == STEPS - 2 * STEPS_A_CHECK) {
                     venue.upgrade();
                 }
                 step(venue, trading, watcher, "seed " + seed + ", step " + step, step % STEPS_A_CHECK == 0);

@@ -3,6 +3,7 @@ package org.tallystick.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tallystick.client.LedgerReplicaTest.listedAsRestored;
 
 import java.math.BigDecimal;
@@ -180,6 +181,19 @@ class SettlementReplicaTest {
         assertPreviewed(RejectReason.STALE_PRICE, ClearedVenue.PERPETUAL, Side.BUY, 10_00);
         deposit(1, 2);
         assertPreviewed(RejectReason.NONE, ClearedVenue.PERPETUAL, Side.BUY, 10_00);
+    }
+
+    @Test
+    void shouldLockTheValueOfOrdersWithoutAPosition() {
+        buy(THIRD, ClearedVenue.FUTURE, 5, 9_00);
+        treasury.priceGuard(FUTURE, BigDecimal.TEN);
+        assertEquals("0.00", staleLock(THIRD));
+        assertThrows(MoneyRefusedException.class, () -> treasury.mark(FUTURE, new BigDecimal("30")));
+
+        assertEquals("50.00", staleLock(THIRD));
+        assertTrue(venue.feed
+                .ledger()
+                .isLocked(THIRD, treasury.ledger().asset(ClearedVenue.USD).id()));
     }
 
     private String staleLock(int accountId) {

@@ -250,7 +250,7 @@ class EmbeddedExchangeTest {
             assertTrue(
                     lines.get(0)
                             .startsWith(
-                                    "GENESIS cluster=00000000000002c7 shard=0 rules=6 clock=LOG operator=operator "),
+                                    "GENESIS cluster=00000000000002c7 shard=0 rules=7 clock=LOG operator=operator "),
                     lines.get(0));
         }
     }

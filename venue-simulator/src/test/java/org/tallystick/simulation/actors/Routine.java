@@ -74,7 +74,8 @@ public final class Routine implements Part {
     /** The default capacity limits, but with small rings and at times small steps of work, which few orders exhaust. */
     private GenesisParameters genesis(Shard shard, Dice dice) {
         GenesisParameters usual = GenesisParameters.of(100 + shard.number(), ClockMode.LOG, Venue.OPERATOR);
-        int rules = dice.oneIn(3) ? dice.of(1, 2, 3, 3, 4, 5) : members.newestRules();
+        int newest = members.newestRules();
+        int rules = dice.oneIn(3) ? dice.of(1, 2, 3, 3, 4, 5) : dice.of(Math.min(6, newest), newest, newest, newest);
         return new GenesisParameters(
                 usual.clusterId(),
                 shard.number(),

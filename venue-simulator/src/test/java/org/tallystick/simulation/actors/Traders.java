@@ -10,6 +10,7 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.order.ChangeBuilder;
 import org.tallystick.client.order.Listing;
 import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.ContingencyType;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.OrdType;
@@ -41,6 +42,7 @@ public final class Traders extends Generators {
         add("NewOrderBracket", DAILY, turn -> turn.trade(session -> bracket(turn, session)));
         add("leverage", DAILY, this::leverage);
         add("wrong-trade", WEEKLY, this::tradeAtAWrongPrice);
+        add("beyond-a-band", WEEKLY, this::tradeBeyondABand);
         add("burst", DAILY, this::burst);
         add("keyed-order", WEEKLY, this::keyedOrder);
         addChanges();
@@ -223,6 +225,32 @@ public final class Traders extends Generators {
             turn.trade(session -> sided(session.order(id), account == accounts[0], quantity)
                     .limit(turn.priceAt(0))
                     .send());
+        }
+    }
+
+    /** An order rests beyond a narrow band, and a market order meets it and perhaps the collar. */
+    private void tradeBeyondABand(Turn turn) {
+        boolean isBuy = turn.dice.oneIn(2);
+        long percent = MessageLimits.DECIMAL_ONE;
+        clients.ask(
+                turn.shard,
+                "ProtectionRequest",
+                turn.id(),
+                turn.maybe(percent),
+                percent / 4,
+                null,
+                null,
+                turn.maybe(30));
+        turn.as(Cast.FIRST_REGULAR);
+        turn.trade(session -> sided(session.order(turn.id()), isBuy, turn.lots(1))
+                .limit(turn.priceAt(isBuy ? SPREAD : -SPREAD))
+                .send());
+        turn.as(Cast.LAST_REGULAR);
+        turn.trade(session -> sided(session.order(turn.id()), !isBuy, turn.lots(turn.dice.between(1, 3)))
+                .market()
+                .send());
+        if (!turn.dice.oneIn(4)) {
+            clients.ask(turn.shard, "ProtectionRequest", turn.id());
         }
     }
 

@@ -202,7 +202,7 @@ public enum ExportTable {
                     .optional("phase_reason", "why the exchange itself changed it; none where an operator did")
                     .optional("trigger_price", "price outside the band that started a volatility auction")),
     PROTECTIONS(
-            "every change of an instrument's collar and price bands, and reference prices that an operator or an anchor set",
+            "every change of an instrument's collar and price bands, and reference prices that an operator, an anchor or a band's edge set",
             Columns.of("protections")
                     .kind("what was set")
                     .column("instrument_id", "instrument (FIX 48)")
@@ -362,7 +362,8 @@ public enum ExportTable {
     EXPIRIES("positions that an expiry or a delisting ended", ClearingColumns.expiries()),
     MMP_EVENTS("settings, groups, triggers and resets of market maker protection", MakerColumns.protections()),
     CURRENT_PRICES(
-            "prices with which a bust or an operator replaced the last trade price", MakerColumns.currentPrices()),
+            "prices with which a bust, an operator or a band's edge replaced the last trade price",
+            MakerColumns.currentPrices()),
     BOOK_LEVELS(
             "levels of the books at intervals, only of books that changed; seq is the last event before the sample",
             Columns.of("book_levels")

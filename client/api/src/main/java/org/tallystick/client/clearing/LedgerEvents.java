@@ -267,7 +267,7 @@ final class LedgerEvents {
 
     private void onRules(int version) {
         state.isFair |= new Rules(version).has(Rules.Feature.FAIR_CLEARING);
-        state.measuresLocks |= new Rules(version).has(Rules.Feature.MEASURED_GUARDS);
+        state.follow(version);
         if (new Rules(version).has(Rules.Feature.SOLVENCY)) {
             state.hasSafeguards = true;
             state.changedInstruments.addAll(state.instruments.keySet());

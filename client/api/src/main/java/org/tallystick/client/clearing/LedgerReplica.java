@@ -132,7 +132,7 @@ public final class LedgerReplica implements LedgerView, EventHandler {
      */
     public void beforePublicSnapshot() {
         state.isFair = false;
-        state.measuresLocks = false;
+        state.rules = LedgerState.FIRST_RULES;
         for (ReplicaInstrument each : state.instruments.values()) {
             each.settlementTerms = SettlementTerms.NONE;
         }
@@ -226,8 +226,8 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     }
 
     @Override
-    public boolean measuresLocks() {
-        return state.measuresLocks;
+    public boolean follows(Rules.Feature feature) {
+        return state.rules.has(feature);
     }
 
     @Override

@@ -11,11 +11,15 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.events.InstrumentAmendedDecoder;
 
 /** What a {@link LedgerReplica} knows, and what the current transaction has changed. */
 final class LedgerState {
+    static final Rules FIRST_RULES = new Rules(MessageLimits.MIN_RULES_VERSION);
+
     final Int2ObjectHashMap<Asset> assets = new Int2ObjectHashMap<>();
     final Int2ObjectHashMap<ReplicaInstrument> instruments = new Int2ObjectHashMap<>();
     final Int2ObjectHashMap<ReplicaAccount> accounts = new Int2ObjectHashMap<>();
@@ -43,8 +47,8 @@ final class LedgerState {
     /** Whether the rules have settlement terms, debts and locks. */
     boolean isFair;
 
-    /** Whether a lock is only as large as the risk. */
-    boolean measuresLocks;
+    /** The newest rules that an event or a saved ledger has stated. A saved ledger states none before version 6. */
+    Rules rules = FIRST_RULES;
 
     long timeNs;
 
@@ -55,6 +59,10 @@ final class LedgerState {
     private final List<Consumer<LedgerListener>> notices = new ArrayList<>();
     private final List<ReplicaPosition> settledToZero = new ArrayList<>();
     private final ExactNumber scratch = new ExactNumber();
+
+    void follow(int rulesVersion) {
+        rules = new Rules(Math.max(rules.version(), rulesVersion));
+    }
 
     /** The account, which is about to change. */
     ReplicaAccount account(int accountId) {

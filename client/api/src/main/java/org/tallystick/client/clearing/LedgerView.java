@@ -2,6 +2,7 @@ package org.tallystick.client.clearing;
 
 import java.math.BigDecimal;
 import java.util.List;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.LedgerAccount;
 
 /**
@@ -115,9 +116,9 @@ public interface LedgerView {
     }
 
     /**
-     * {@return whether a position in a derivative with {@linkplain Safeguards#isStale stale prices} locks any of an
-     * account's money in an asset} {@link #staleLock} returns the amount. The ledgers of this package return false
-     * before version 5 of the rules.
+     * {@return whether a position or an order in a derivative with {@linkplain Safeguards#isStale stale prices} locks
+     * any of an account's money in an asset} {@link #staleLock} returns the amount. The ledgers of this package return
+     * false before version 5 of the rules, and count orders without a position from version 7 on.
      *
      * @param accountId the account's id
      * @param assetId   the asset's id
@@ -125,8 +126,18 @@ public interface LedgerView {
     default boolean isLocked(int accountId, int assetId) {
         return positions(accountId).stream()
                 .anyMatch(each -> each.asset().id() == assetId
-                        && each.quantity().signum() != 0
+                        && MoneyCheck.canLock(this, each)
                         && instrument(each.instrumentId()).safeguards().isStale());
+    }
+
+    /**
+     * {@return whether the exchange's rules have a feature of version 6 or later} The result for an older feature is
+     * unspecified.
+     *
+     * @param feature such as {@link Rules.Feature#ORDER_FEES}
+     */
+    default boolean follows(Rules.Feature feature) {
+        return false;
     }
 
     /**
@@ -134,12 +145,12 @@ public interface LedgerView {
      * the whole available balance is locked, so the account can only reduce positions.
      */
     default boolean measuresLocks() {
-        return false;
+        return follows(Rules.Feature.MEASURED_GUARDS);
     }
 
     /**
-     * {@return how much of an account's available balance is locked by positions with stale prices; 0 without a lock,
-     * and null if the asset is unknown} Payments, and orders that do not reduce a position, must leave this amount
+     * {@return how much of an account's available balance is locked by positions and orders with stale prices; 0
+     * without a lock, and null if the asset is unknown} Payments, and orders that do not reduce a position, must leave this amount
      * available. If {@link #measuresLocks} is true, the amount may exceed the available balance; otherwise a lock takes
      * all that is available.
      *
@@ -158,7 +169,7 @@ public interface LedgerView {
             return balance(accountId, assetId).available().max(asset.amount(0));
         }
         return positions(accountId).stream()
-                .filter(each -> measuresLocks() && each.asset().id() == assetId)
+                .filter(each -> measuresLocks() && each.asset().id() == assetId && MoneyCheck.canLock(this, each))
                 .map(each -> MoneyCheck.staleRisk(each, instrument(each.instrumentId())))
                 .reduce(asset.amount(0), BigDecimal::add);
     }

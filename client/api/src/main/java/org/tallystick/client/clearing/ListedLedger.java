@@ -131,8 +131,8 @@ public final class ListedLedger implements LedgerView {
     }
 
     @Override
-    public boolean measuresLocks() {
-        return rules.has(Rules.Feature.MEASURED_GUARDS);
+    public boolean follows(Rules.Feature feature) {
+        return rules.has(feature);
     }
 
     @Override

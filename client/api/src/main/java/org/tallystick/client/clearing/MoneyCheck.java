@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.RejectReason;
@@ -44,10 +45,17 @@ final class MoneyCheck {
                 .orElse(null);
     }
 
+    /** Whether stale prices lock money for a position, which may consist of orders alone. */
+    static boolean canLock(LedgerView ledger, Position position) {
+        return position.quantity().signum() != 0
+                || ledger.follows(Rules.Feature.RISK_LOCKS)
+                        && position.openBuys().add(position.openSells()).signum() > 0;
+    }
+
     /** What a position locks from version 6 of the rules on; 0 unless its prices are stale. */
     static BigDecimal staleRisk(Position position, ClearedInstrument derivative) {
         Safeguards safeguards = derivative.safeguards();
-        if (!safeguards.isStale() || position.quantity().signum() == 0) {
+        if (!safeguards.isStale()) {
             return position.asset().amount(0);
         }
         Contract contract = derivative.contract();
@@ -64,7 +72,7 @@ final class MoneyCheck {
         if (!instrument.isDerivative()) {
             return isReduceOnly
                     ? refused(lots, RejectReason.UNSUPPORTED)
-                    : judged(lots, asset.amount(contract.hold(number(lots), isBuy, limitTicks)), false, () -> false);
+                    : judged(lots, asset.amount(hold(lots)), false, () -> false);
         }
         if (instrument.isExpired() || instrument.mark() == null) {
             return refused(lots, instrument.isExpired() ? RejectReason.EXPIRED : RejectReason.NO_REFERENCE_PRICE);
@@ -74,6 +82,12 @@ final class MoneyCheck {
             return refused(lots, RejectReason.NOT_REDUCING);
         }
         return derivative(isReduceOnly ? Math.min(lots, opposite.saturated()) : lots, opposite, isReduceOnly);
+    }
+
+    private ExactNumber hold(long lots) {
+        return ledger.follows(Rules.Feature.ORDER_FEES)
+                ? contract.orderHold(number(lots), isBuy, limitTicks, 0)
+                : contract.hold(number(lots), isBuy, limitTicks);
     }
 
     private OrderCost derivative(long lots, ExactNumber opposite, boolean isReduceOnly) {
@@ -194,12 +208,12 @@ final class MoneyCheck {
     }
 
     private ExactNumber fee(long lots, int ratePpm) {
-        return feeOn(contract.value(number(lots), limitTicks), ratePpm);
+        return rounded(contract.value(number(lots), limitTicks).multiply(ratePpm));
     }
 
-    /** Turns a value into the fee on it, which is negative for a rebate. */
-    static ExactNumber feeOn(ExactNumber value, int ratePpm) {
-        return ratePpm < 0 ? value.multiply(ratePpm).divide(Contract.MILLION) : Contract.fee(value, ratePpm);
+    /** Turns millionths of a unit into a fee, which is rounded up, or into a negative rebate, which is rounded toward 0. */
+    static ExactNumber rounded(ExactNumber millionths) {
+        return millionths.signum() < 0 ? millionths.divide(Contract.MILLION) : millionths.divideUp(Contract.MILLION);
     }
 
     private ExactNumber lotsOf(Function<Position, BigDecimal> figure) {

@@ -16,8 +16,8 @@ import org.tallystick.codecs.types.Side;
  * @param quantity  the order's quantity; for a reduce-only order, capped at the position
  * @param quote     the asset of the value and the fees
  * @param value     the value of the quantity at the order's price
- * @param takerFee  the fee if the order fills as a taker, in one trade at that price
- * @param makerFee  the fee if the order fills as a maker, in one trade; if negative, the largest possible rebate
+ * @param takerFee  the fee if the order fills as a taker, at that price
+ * @param makerFee  the fee if the order fills as a maker; if negative, the largest possible rebate
  * @param asset     the asset of {@code needed} and {@code available}: the base asset for a spot sell, otherwise the
  *                  quote asset
  * @param needed    the amount that goes on hold (spot), or by which the margin rises (derivative)

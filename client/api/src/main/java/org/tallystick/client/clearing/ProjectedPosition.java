@@ -2,6 +2,7 @@ package org.tallystick.client.clearing;
 
 import java.math.BigDecimal;
 import java.util.List;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ExactNumber;
 
 /**
@@ -16,6 +17,12 @@ public final class ProjectedPosition {
 
     /** What the other positions in the asset keep from fees. */
     private final ExactNumber keptByOthers = new ExactNumber();
+
+    private final boolean roundsOnce;
+
+    // The exact sums of the fills so far, in millionths of a unit. Rebates are negative.
+    private final ExactNumber fees = new ExactNumber();
+    private final ExactNumber rebates = new ExactNumber();
 
     /**
      * Creates a projection that starts from the account's current cash, positions and orders.
@@ -32,6 +39,7 @@ public final class ProjectedPosition {
             throw new IllegalArgumentException("instrument " + instrumentId + " is not a derivative");
         }
         hasSafeguards = ledger.hasSafeguards();
+        roundsOnce = ledger.follows(Rules.Feature.ORDER_FEES);
         account = new ReplicaAccount(accountId);
         position.account = account;
         position.instrument = new ReplicaInstrument(
@@ -63,8 +71,8 @@ public final class ProjectedPosition {
     }
 
     /**
-     * Adds a hypothetical fill, and books the fee. The fee is rounded for each fill, and capped at what the account can
-     * pay.
+     * Adds a hypothetical fill, and books the fee. The fee is capped at what the account can pay. All fills count as
+     * those of one order, whose fees are rounded once from version 7 of the rules on.
      *
      * @param lots   the quantity in {@linkplain ClearedInstrument#lots lots}, negative for a sale
      * @param ticks  the price in {@linkplain ClearedInstrument#ticks ticks}
@@ -81,8 +89,17 @@ public final class ProjectedPosition {
                 .subtract(keptByOthers)
                 .subtract(keptFromFees(position))
                 .atLeastZero();
-        cash.subtract(MoneyCheck.feeOn(value.abs(), feePpm).atMost(payable));
+        cash.subtract(feeOn(value.abs(), feePpm).atMost(payable));
         ReplicaAccount.put(account.amounts, assetId, cash.saturated());
+    }
+
+    private ExactNumber feeOn(ExactNumber value, int feePpm) {
+        ExactNumber sum = feePpm < 0 ? rebates : fees;
+        if (!roundsOnce) {
+            sum.set(0);
+        }
+        ExactNumber paid = MoneyCheck.rounded(new ExactNumber().set(sum));
+        return MoneyCheck.rounded(value.set(sum.add(value.multiply(feePpm)))).subtract(paid);
     }
 
     /** {@return the projected position as a decimal quantity, negative for a short} */

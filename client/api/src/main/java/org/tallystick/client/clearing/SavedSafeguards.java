@@ -7,6 +7,7 @@ import java.util.PrimitiveIterator;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.clearing.SettlementTerms;
@@ -23,6 +24,9 @@ final class SavedSafeguards {
 
     /** Follows the debts under version 6 of the rules, where the readers of version 5 have stopped reading. */
     private static final long MEASURED_LOCKS = 1;
+
+    /** The version of the rules that {@link #MEASURED_LOCKS} stands for. Any later version follows that number. */
+    private static final int MEASURED_SINCE = 6;
 
     /** The schema version whose readers expect settlement terms and debts. */
     private static final int SETTLEMENT_SINCE = 4;
@@ -80,8 +84,12 @@ final class SavedSafeguards {
                 .forEach(account -> account.debts.forEach(
                         (assetId, debt) -> out.add(account.id).add(assetId).add(debt)));
         out.add(END);
-        if (state.measuresLocks) {
-            out.add(MEASURED_LOCKS).add(END);
+        if (state.rules.has(Rules.Feature.MEASURED_GUARDS)) {
+            out.add(MEASURED_LOCKS);
+            if (state.rules.has(Rules.Feature.ORDER_FEES)) {
+                out.add(state.rules.version());
+            }
+            out.add(END);
         }
     }
 
@@ -129,7 +137,9 @@ final class SavedSafeguards {
         for (long accountId = in.nextLong(); accountId != END; accountId = in.nextLong()) {
             state.account((int) accountId).setDebt((int) in.nextLong(), in.nextLong());
         }
-        state.measuresLocks |= in.hasNext() && in.nextLong() == MEASURED_LOCKS;
+        if (in.hasNext() && in.nextLong() == MEASURED_LOCKS) {
+            state.follow(Math.max(MEASURED_SINCE, (int) in.nextLong()));
+        }
     }
 
     private static boolean hasDerivatives(LedgerState state) {

@@ -12,8 +12,8 @@ import org.tallystick.codecs.entry.ListedProtectionDecoder;
  * @param settings             the widths of the collar and the bands, and the length of a volatility auction
  * @param referencePrice       the centre of the collar and the dynamic band
  * @param staticReferencePrice the centre of the static band
- * @param lowerBand            the lowest price that may trade now
- * @param upperBand            the highest price that may trade now
+ * @param lowerBand            the lowest price at which an incoming sell may trade now
+ * @param upperBand            the highest price at which an incoming buy may trade now
  * @param lowerCollar          the lowest limit price that a sell may have
  * @param upperCollar          the highest limit price that a buy may have
  * @param nextPhase            the next automatic change of trading phase; null if none is scheduled

@@ -110,9 +110,9 @@ class ClearedTradingTest extends WithPerpetual {
         deposit(trader, coin, "9.007199254740993001");
         list(trader + "SPOT", "'kind':'SPOT','baseCurrency':'" + coin + "'");
         page.select(trader + "SPOT").fill("qty=10 limit=10.01");
-        previews("Hold 100.40 $ Available 100.00 $ Available after -0.40 $").shows("#preview-error", "0.40");
-        page.expectFailedRequests().click("#send").shows("#refusal", "Shortfall 0.40 " + currency);
-        page.send("qty=6").click("#tab-balances").shows("#balances", "100.00 60.24 0.00 39.76");
+        previews("Hold 100.36 $ Available 100.00 $ Available after -0.36 $").shows("#preview-error", "0.36");
+        page.expectFailedRequests().click("#send").shows("#refusal", "Shortfall 0.36 " + currency);
+        page.send("qty=6").click("#tab-balances").shows("#balances", "100.00 60.22 0.00 39.78");
         page.click("#sell")
                 .shows("#preview", "Available after 3.007199254740993001 " + coin)
                 .counts("i", 0);

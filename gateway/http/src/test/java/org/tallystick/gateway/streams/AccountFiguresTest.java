@@ -116,6 +116,20 @@ class AccountFiguresTest extends MoneyFixture {
     }
 
     @Test
+    void shouldForetellAMarketOrderThatStopsAtTheCollar() {
+        openDerivative(PERPETUAL, 3_000);
+        admin("protection", "{'collar':2}");
+        mark(100);
+        bob.post(asset + MAKE, limit(SELL, 2, 102)).ok();
+        bob.post(asset + MAKE, limit(SELL, 3, 103)).ok();
+        String order = market(BUY, "'qty':5");
+        JsonNode preview = ann.post(asset + PREVIEW, order).ok();
+
+        assertEquals("2", ann.post(asset + MAKE, order).text("filledQty"));
+        assertForetold(preview, order);
+    }
+
+    @Test
     void shouldRejectASizeThatMakesNoOrder() {
         openDerivative(PERPETUAL, 100);
         assertEquals("EMPTY_BOOK", sized(BUY, 500, "value").text("error/code"));

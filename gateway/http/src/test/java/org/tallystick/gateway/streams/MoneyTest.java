@@ -42,16 +42,16 @@ final class MoneyTest extends MoneyFixture {
         bob.post(asset + MAKE, limit(SELL, 4, 10)).ok();
         String bid = limit(BUY, 10, "10.01");
         assertEquals(
-                "true 100.10 0.26 100.40 1000.00 899.60",
+                "true 100.10 0.26 100.36 1000.00 899.64",
                 ann.post(asset + PREVIEW, bid).text("passes", "value", "fee", "hold", "available", "availableAfter"));
         assertEquals("0.10 " + usd, ann.post(asset + MAKE, bid).text("fills/0/fee", "fills/0/feeCurrency"));
 
-        assertEquals("4 0 0 4, 959.90 60.24 0.00 899.66", balances(ann));
+        assertEquals("4 0 0 4, 959.90 60.22 0.00 899.68", balances(ann));
         assertEquals("0 0 0 0, 39.96 0.00 0.00 39.96", balances(bob));
-        await(watcher, BALANCES, MONEY, "959.90 60.24 0.00 899.66, 4 0 0 4");
+        await(watcher, BALANCES, MONEY, "959.90 60.22 0.00 899.68, 4 0 0 4");
         assertEquals("0.04", list(bob, "/fills", "fills", "fee"));
         assertEquals(
-                "DEPOSIT 1000.00 1000.00, HOLD -100.40 899.60, RELEASE 40.16 939.76, TRADE -40.00 899.76, FEE -0.10 899.66",
+                "DEPOSIT 1000.00 1000.00, HOLD -100.36 899.64, RELEASE 40.14 939.78, TRADE -40.00 899.78, FEE -0.10 899.68",
                 list(ann, "/statement?currency=" + usd, "entries", "kind amount cash"));
         JsonNode newest = ann.get("/statement?holds=false&limit=3&account=main").ok();
         assertEquals(
@@ -68,8 +68,8 @@ final class MoneyTest extends MoneyFixture {
         JsonNode foreseen = ann.post(asset + PREVIEW, tooMuch).ok().get("error");
         assertEquals(foreseen, ((ObjectNode) ann.post(asset + MAKE, tooMuch).json()).without("seq"));
         assertEquals(
-                "The account lacks 3.04 " + usd + ".", foreseen.get("message").asText());
-        assertEquals("3.04", ann.get("/orders/by-client-id/much").text("refusal/shortfall"), "from the store");
+                "The account lacks 2.57 " + usd + ".", foreseen.get("message").asText());
+        assertEquals("2.57", ann.get("/orders/by-client-id/much").text("refusal/shortfall"), "from the store");
     }
 
     @Test
