@@ -100,6 +100,12 @@ public record Explanation(
         if ("OrderAccepted".equals(name) || "OrderRestated".equals(name)) {
             return Reasons.ofOrder(name, kind, situation.fact("event.flags"), situation.rules);
         }
+        // A bust books its refunds as a fee or a rebate in the opposite direction.
+        if ("TransferBooked".equals(name)
+                && "FEES".equals(event.word("FEE".equals(kind) ? "fromLedger" : "toLedger"))
+                && ("FEE".equals(kind) || "REBATE".equals(kind))) {
+            return Reasons.of(name, "BUST");
+        }
         if (event.number("fundingFraction") != null) {
             return Reasons.of(name, "FUNDING.PERIOD");
         }
