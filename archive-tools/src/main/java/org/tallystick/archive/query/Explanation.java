@@ -34,7 +34,8 @@ public record Explanation(
         boolean isDue = seq <= dueSeq;
         try (StateAt state = StateAt.before(past, event.at().logPosition(), firstSeq, progress)) {
             Situation situation = new Situation(transaction, state, isDue);
-            Reasons.Reason reason = reason(event, situation);
+            Reasons.Reason reason =
+                    transaction.isAtBandEdge ? Reasons.of(event.at().event(), "BAND") : reason(event, situation);
             List<String> why = new ArrayList<>(List.of(reason.text(situation::fact)));
             why.addAll(RunStory.of(
                     past.node(), event, transaction.names, situation.contract(), situation.settlementTerms()));
@@ -98,6 +99,12 @@ public record Explanation(
         }
         if ("OrderAccepted".equals(name) || "OrderRestated".equals(name)) {
             return Reasons.ofOrder(name, kind, situation.fact("event.flags"), situation.rules);
+        }
+        // A bust books its refunds as a fee or a rebate in the opposite direction.
+        if ("TransferBooked".equals(name)
+                && "FEES".equals(event.word("FEE".equals(kind) ? "fromLedger" : "toLedger"))
+                && ("FEE".equals(kind) || "REBATE".equals(kind))) {
+            return Reasons.of(name, "BUST");
         }
         if (event.number("fundingFraction") != null) {
             return Reasons.of(name, "FUNDING.PERIOD");
