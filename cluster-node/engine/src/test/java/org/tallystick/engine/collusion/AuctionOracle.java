@@ -6,7 +6,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * The part of the {@link Oracle} for {@link Promise#FIRM_UNCROSS} in one instrument. No event marks the last part of an
+ * The part of the {@link Oracle} for the uncrosses of one instrument: their volume, their one price, and the collar. No event marks the last part of an
  * uncross. So each part gets a verdict, and the latest verdict counts once the instrument does something else.
  */
 final class AuctionOracle {
@@ -31,12 +31,18 @@ final class AuctionOracle {
         /** By side, the fills of market orders that may be unable to pay another price. */
         final long[] funded = new long[2];
 
+        // Before the first trade, which may move the collar.
+        final long highestBuy;
+        final long lowestSell;
+
         long volume;
         int parts;
         String verdict;
 
-        Uncross(long price) {
+        Uncross(long price, Derivative of) {
             this.price = price;
+            highestBuy = of.collar(Side.BUY);
+            lowestSell = of.collar(Side.SELL);
         }
     }
 
@@ -88,7 +94,17 @@ final class AuctionOracle {
     }
 
     void onTrade(Books.Order buy, Books.Order sell, long price, long quantity) {
+        if (running != null && running.volume > 0 && !isExcused) {
+            oracle.expect(
+                    Promise.ONE_PRICE,
+                    running.price == price,
+                    "an auction has traded at " + running.price + " and at " + price);
+        }
         continueAt(price);
+        if (!isExcused) {
+            oracle.prices.checkCollar(buy, price, running.highestBuy);
+            oracle.prices.checkCollar(sell, price, running.lowestSell);
+        }
         running.volume += quantity;
         running.funded[0] += buy.isMarket() ? quantity : 0;
         running.funded[1] += sell.isMarket() && instrument != Market.SPOT ? quantity : 0;
@@ -107,7 +123,7 @@ final class AuctionOracle {
             conclude();
         }
         if (running == null) {
-            running = new Uncross(price);
+            running = new Uncross(price, books.derivative(instrument));
         }
     }
 

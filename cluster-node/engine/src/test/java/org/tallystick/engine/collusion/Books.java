@@ -3,12 +3,15 @@ package org.tallystick.engine.collusion;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
@@ -37,6 +40,11 @@ final class Books {
     long nowNs;
     long lastTradeId;
 
+    /** The funding that each account has received, less what it paid. */
+    final long[] funding = new long[Market.ACCOUNTS + 1];
+
+    Rules rules;
+
     /** Whether version 5 of the rules applies. */
     boolean isFair;
 
@@ -51,6 +59,36 @@ final class Books {
 
     /** Whether the present command gives a reference price. */
     boolean isGivingReference;
+
+    private final Map<Long, Result> results = new HashMap<>();
+
+    /** What an order has traded, paid and held so far. Values are before the multiplier. */
+    static final class Result {
+        long filled;
+        long filledValue;
+
+        // The part of these that the order traded as an aggressor, or in an auction.
+        long taken;
+        long takenValue;
+
+        /** Negative for a rebate. */
+        long fee;
+
+        /** In the quote asset. */
+        long hold;
+
+        void add(long quantity, long price, long paid, boolean isMaker) {
+            filled += quantity;
+            filledValue += quantity * price;
+            taken += isMaker ? 0 : quantity;
+            takenValue += isMaker ? 0 : quantity * price;
+            fee += paid;
+        }
+
+        List<Long> fills() {
+            return List.of(filled, filledValue, taken, takenValue);
+        }
+    }
 
     /** What an order is, besides its figures. */
     enum Feature {
@@ -78,6 +116,10 @@ final class Books {
 
         Order withOpen(long quantity) {
             return new Order(id, account, instrument, side, limit, price, quantity, standing, features);
+        }
+
+        Order withoutId() {
+            return new Order(0, account, instrument, side, limit, price, open, standing, features);
         }
 
         boolean counts() {
@@ -121,7 +163,22 @@ final class Books {
 
     record Trade(long id, int instrument) {}
 
-    /** The spot market has only a tick and a lot. */
+    /** Whether a price is worse than another for an order of this side. */
+    static boolean isWorse(Side side, long price, long other) {
+        return side == Side.BUY ? price > other : price < other;
+    }
+
+    void follow(Rules newer) {
+        rules = newer;
+        isFair = rules.has(Rules.Feature.FAIR_CLEARING);
+        isFirm = rules.has(Rules.Feature.FIRM_AUCTIONS);
+    }
+
+    Result resultOf(long orderId) {
+        return results.computeIfAbsent(orderId, id -> new Result());
+    }
+
+    /** The spot market has only a tick, a lot, a phase and its protection. */
     Derivative derivative(int id) {
         return id == Market.SPOT ? spot : derivatives.get(id - 1);
     }

@@ -17,7 +17,6 @@ import org.tallystick.codecs.types.ContingencyType;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderIdKind;
 import org.tallystick.codecs.types.PegType;
-import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
@@ -54,9 +53,13 @@ final class Coalition {
         this.move = move;
         this.random = random;
         account = move.account();
-        partner = account == Market.BOB ? Market.ANN : Market.BOB;
+        partner = partnerOf(account);
         derivative = market.books.derivative(move.instrument());
         price = Math.min(100 * market.venue.price(), move.from(derivative.mark));
+    }
+
+    static int partnerOf(int account) {
+        return account == Market.BOB ? Market.ANN : Market.BOB;
     }
 
     void make() {
@@ -220,30 +223,11 @@ final class Coalition {
                         Market.opposite(order.side()),
                         Math.min(quantity, order.open()),
                         order.limit() > 0 ? order.limit() : price);
-            case REPLACE -> market.ask(change(ChangeKind.REPLACE, order, quantity, order.limit() > 0 ? price : null));
-            case WORST_REPLACE -> atWorst(order.side(), limit -> change(ChangeKind.REPLACE, order, quantity, limit));
-            case REDUCE -> market.ask(change(ChangeKind.REDUCE, order, quantity, null));
-            default -> market.ask(change(ChangeKind.CANCEL, order, null, null));
+            case REPLACE -> market.ask(market.change(ChangeKind.REPLACE, order, quantity, order.limit() > 0 ? price : null));
+            case WORST_REPLACE -> atWorst(order.side(), limit -> market.change(ChangeKind.REPLACE, order, quantity, limit));
+            case REDUCE -> market.ask(market.change(ChangeKind.REDUCE, order, quantity, null));
+            default -> market.ask(market.change(ChangeKind.CANCEL, order, null, null));
         }
-    }
-
-    private Request change(ChangeKind kind, Books.Order order, Long quantity, Long limit) {
-        market.oracle.auction(derivative.id).onRetreat();
-        return new Request.Change(
-                kind,
-                VenueAccess.TRADER,
-                account,
-                derivative.id,
-                null,
-                order.id(),
-                null,
-                limit == null ? null : derivative.onTick(limit),
-                quantity == null ? null : derivative.onLot(quantity),
-                null,
-                QuantityMeaning.OPEN,
-                null,
-                "",
-                "");
     }
 
     private void send(LongFunction<Request> atLimit) {

@@ -3,6 +3,7 @@ package org.tallystick.engine.collusion;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToLongFunction;
+import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
@@ -33,7 +34,7 @@ final class Derivative {
     /** The price that the guard holds, or 0. */
     long held;
 
-    /** The operator's reference price while the bands are centred on it, or 0. */
+    /** The operator's reference price while the bands are centred on it, or 0. In the spot market, any reference price. */
     long reference;
 
     long basisPpm;
@@ -43,6 +44,10 @@ final class Derivative {
     long feePpm = -1;
     long maxAgeNs = -1;
     long maxJumpPpm = -1;
+    long collarPpm = -1;
+    long minTicks = -1;
+
+    /** The narrower of the two price bands, which have one centre once there is an index; negative without a band. */
     long priceBandPpm = -1;
 
     // Of the present funding period.
@@ -95,6 +100,11 @@ final class Derivative {
         return !isContinuous() && phase != TradingPhase.HALTED && phase != TradingPhase.CLOSED;
     }
 
+    /** Whether the phase is continuous trading, or leads to it without an operator. */
+    boolean isLeftToItself() {
+        return isContinuous() || phase == TradingPhase.VOLATILITY_AUCTION || phase == TradingPhase.REOPENING_AUCTION;
+    }
+
     long step() {
         return share(mark, lowestRatePpm);
     }
@@ -109,7 +119,30 @@ final class Derivative {
     }
 
     boolean isWithinBands(long price) {
-        return priceBandPpm <= 0 || Math.abs(price - bandCentre()) <= Math.max(tick, share(bandCentre(), priceBandPpm));
+        return !isBeyondBands(Side.BUY, price) && !isBeyondBands(Side.SELL, price);
+    }
+
+    /** On the side where such an order loses. */
+    boolean isBeyondBands(Side side, long price) {
+        return Books.isWorse(side, price, edge(side, priceBandPpm));
+    }
+
+    boolean isBeyondCollar(Side side, long price) {
+        return Books.isWorse(side, price, collar(side));
+    }
+
+    /** The worst price that the collar allows. A derivative's collar is unknown until it has an index. */
+    long collar(Side side) {
+        return edge(side, id == Market.SPOT || index > 0 ? collarPpm : -1);
+    }
+
+    private long edge(Side side, long ppm) {
+        long centre = bandCentre();
+        if (ppm <= 0 || centre == 0) {
+            return side == Side.BUY ? Long.MAX_VALUE : 0;
+        }
+        long width = Math.max(Math.max(1, minTicks) * tick, share(centre, ppm));
+        return side == Side.BUY ? centre + width : centre - width;
     }
 
     /** The nearest price; one that is not positive stays wrong. */

@@ -3,11 +3,16 @@ package org.tallystick.engine.collusion;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.events.MarkSetDecoder;
 
 /** The part of the {@link Oracle} that works out when one perpetual pays funding, and how much. */
 final class FundingOracle {
     static final int DECIMALS = 9;
+
+    // From version 7 on, the guard passes a rate beyond the step if it is within both of these.
+    private static final BigDecimal ORDINARY_RATE = new BigDecimal("0.0075");
+    private static final int MOST_STEPS = 8;
 
     private final Oracle oracle;
     private final Derivative of;
@@ -82,6 +87,9 @@ final class FundingOracle {
         if (oracle.books.isFair && of.maxJumpPpm > 0) {
             BigDecimal most =
                     of.step() > 0 ? BigDecimal.valueOf(of.step()) : BigDecimal.valueOf(of.mark * of.lowestRatePpm, 6);
+            if (oracle.books.rules.has(Rules.Feature.WHOLE_FUNDING)) {
+                most = most.max(times(most, MOST_STEPS).min(times(ORDINARY_RATE, of.mark)));
+            }
             oracle.require(times(rate.abs(), of.mark).compareTo(most) <= 0, "a funding rate has passed the guard");
         }
     }

@@ -2,11 +2,13 @@ package org.tallystick.engine.collusion;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import org.tallystick.codecs.Rules;
 import org.tallystick.engine.collusion.Move.Kind;
 import org.tallystick.engine.collusion.Venue.Trait;
 
 /**
- * The ways in which version 5 breaks a {@link Promise}. As for a {@link KnownLeak}, the search gets no plan, but a venue and
+ * The ways in which a {@link Promise} is broken by the last version that does not make it. As for a {@link KnownLeak}, the search gets no plan, but a venue and
  * a few kinds of move, so that no easier flaw hides this one.
  */
 enum KnownFlaw {
@@ -32,7 +34,19 @@ enum KnownFlaw {
             Promise.MEASURED_LOCK, Set.of(Trait.PRICE_AGE), Kind.CROSS, Kind.DEPOSIT, Kind.WAIT, Kind.WITHDRAW),
     ONE_QUOTE_LOCKS_A_POSITION(Promise.MEASURED_LOCK, Set.of(), Kind.CROSS, Kind.DEPOSIT, Kind.LIMIT, Kind.WITHDRAW),
     GAIN_LEAVES_BY_SPOT(Promise.DOUBTFUL_GAIN_STAYS, Set.of(), Kind.CROSS, Kind.DEPOSIT, Kind.LIMIT, Kind.SPOT_ORDER),
-    GAIN_LEAVES_BY_AN_ORDER(Promise.DOUBTFUL_GAIN_STAYS, Set.of(), Kind.CROSS, Kind.LIMIT);
+    GAIN_LEAVES_BY_AN_ORDER(Promise.DOUBTFUL_GAIN_STAYS, Set.of(), Kind.CROSS, Kind.LIMIT),
+    SELLER_PASSES_A_BID(Promise.BEST_PRICE, Set.of(Trait.PRICE_BANDS, Trait.NO_AUCTIONS), Kind.LIMIT, Kind.SWEEP),
+    AUCTION_FOR_A_GOOD_PRICE(Promise.BEST_PRICE, Set.of(Trait.DEFAULT_PROTECTION), Kind.LIMIT, Kind.INDEX_GAP),
+    BAND_CANCELS_A_BID(Promise.GOOD_PRICE_STAYS, Set.of(Trait.PRICE_BANDS, Trait.NO_AUCTIONS), Kind.LIMIT, Kind.SWEEP),
+    AUCTION_PASSES_THE_COLLAR(Promise.WITHIN_THE_COLLAR, Set.of(Trait.DEFAULT_PROTECTION), Kind.LIMIT, Kind.DEPOSIT, Kind.ANY_ORDER, Kind.EXIT),
+    MARKET_ORDER_MISSES_THE_AUCTION(Promise.MARKET_ORDER_GETS_NO_LESS, Set.of(), Kind.CROSS, Kind.DEPOSIT, Kind.LADDER, Kind.AMBUSH, Kind.EXIT, Kind.EXIT, Kind.MARKET_OR_LIMIT),
+    AUCTION_HAS_TWO_PRICES(Promise.ONE_PRICE, Set.of(), Kind.CROWD, Kind.LIMIT, Kind.AMBUSH, Kind.EXIT),
+    BANDS_FLEE_THE_INDEX(Promise.TRADING_RETURNS, Set.of(Trait.DEFAULT_PROTECTION), Kind.REFERENCE_PRICE, Kind.INDEX_GAP, Kind.CALM),
+    AUCTION_LIFTS_THE_LOCK(Promise.LOCK_IGNORES_THE_PHASE, Set.of(), Kind.CROSS, Kind.LIMIT, Kind.THIS_OR_THAT_PHASE),
+    ORDER_ALONE_LOCKS_NOTHING(Promise.LOCK_IGNORES_ONE_LOT, Set.of(Trait.DEFAULT_PROTECTION), Kind.LIMIT, Kind.TYPO, Kind.NO_LOT_OR_ONE),
+    SLICES_RAISE_THE_FEE(Promise.FEE_IGNORES_SPLITS, Set.of(Trait.FEES), Kind.LIMIT, Kind.WHOLE_OR_SLICES),
+    LOTS_RAISE_THE_HOLD(Promise.HOLD_IGNORES_SPLITS, Set.of(Trait.FEES), Kind.LIMIT, Kind.SMALL_OR_LARGE_LOT),
+    GUARD_SPLITS_FUNDING(Promise.FUNDING_IGNORES_SPLITS, Set.of(Trait.THIN_MARGINS), Kind.CROSS, Kind.LIMIT, Kind.GUARD_OR_NONE);
 
     private static final int PLAYS_OF_ONE_START = 20;
 
@@ -46,8 +60,13 @@ enum KnownFlaw {
         this.kinds = List.of(kinds);
     }
 
+    /** The first version that makes the promise. */
+    int fixedIn() {
+        return IntStream.iterate(1, version -> version + 1).filter(version -> new Rules(version).has(promise.feature)).findFirst().orElseThrow();
+    }
+
     Venue venue(int rules) {
-        boolean needsAFuture = promise == Promise.MEASURED_LOCK || promise == Promise.DOUBTFUL_GAIN_STAYS;
+        boolean needsAFuture = promise.feature == Rules.Feature.MEASURED_GUARDS || promise == Promise.LOCK_IGNORES_THE_PHASE;
         return new Venue(rules, needsAFuture ? Market.FUTURE : 1, 100, traits, kinds);
     }
 
@@ -61,6 +80,8 @@ enum KnownFlaw {
                 && switch (this) {
                     case STOP_WAITS_BEHIND_AN_ORDER -> breach.contains("AT_BAND");
                     case GAIN_LEAVES_BY_SPOT -> breach.contains("spot");
+                    case AUCTION_FOR_A_GOOD_PRICE -> breach.contains("auction");
+                    case SLICES_RAISE_THE_FEE -> breach.contains(Comparison.WHOLE_OR_SLICES.name());
                     default -> true;
                 };
     }

@@ -3,6 +3,7 @@ package org.tallystick.engine.collusion;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.reference.VenueAccess;
@@ -67,7 +68,7 @@ final class LiquidityOracle {
     private void requireNoLiquidity(Books.Order taker, long least, String fate) {
         Derivative of = books.derivative(taker.instrument());
         List<Books.Order> reached = reached(taker);
-        boolean isBandUnknown = of.priceBandPpm > 0 && of.index == 0;
+        boolean isBandUnknown = (of.priceBandPpm > 0 || of.collarPpm > 0) && of.index == 0;
         boolean maySelfTrade = reached.stream().anyMatch(each -> each.account() == taker.account());
         if (isBandUnknown || maySelfTrade || !of.isContinuous() || isLeftToAnAuction(of, reached)) {
             return;
@@ -76,7 +77,7 @@ final class LiquidityOracle {
         long firm = reached.stream()
                 .filter(each -> !(each.isPegged() && taker.isPegged()))
                 .filter(each -> !each.isReduceOnly() && !each.isLinked() && !each.isDated())
-                .filter(each -> of.isWithinBands(each.price()) && !books.entering.contains(each.id()))
+                .filter(each -> isAllowed(of, taker, each.price()) && !books.entering.contains(each.id()))
                 .mapToLong(Books.Order::open)
                 .sum();
         oracle.expect(
@@ -85,9 +86,16 @@ final class LiquidityOracle {
                 "an order for " + taker.open() + " is " + fate + " beside " + firm + " that it could trade");
     }
 
-    /** With volatility auctions, the rules leave an order beyond a band to an auction, which some aggressors cannot start. */
-    private static boolean isLeftToAnAuction(Derivative of, List<Books.Order> reached) {
+    private boolean isAllowed(Derivative of, Books.Order taker, long price) {
+        return books.rules.has(Rules.Feature.ONE_SIDED_BANDS)
+                ? !of.isBeyondBands(taker.side(), price) && !(taker.isMarket() && of.isBeyondCollar(taker.side(), price))
+                : of.isWithinBands(price);
+    }
+
+    /** With volatility auctions, rules before version 7 leave an order beyond a band to an auction, which some aggressors cannot start. */
+    private boolean isLeftToAnAuction(Derivative of, List<Books.Order> reached) {
         return of.hasAuctions
+                && !books.rules.has(Rules.Feature.ONE_SIDED_BANDS)
                 && !reached.isEmpty()
                 && !of.isWithinBands(reached.get(0).price());
     }

@@ -3,6 +3,7 @@ package org.tallystick.engine.collusion;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.engine.reference.Request;
 import org.tallystick.engine.reference.VenueAccess;
@@ -26,8 +27,16 @@ final class LockOracle {
     }
 
     private boolean hasStalePosition(int account) {
-        return books.isFair
-                && books.derivatives.stream().anyMatch(each -> each.lots[account] != 0 && each.isStaleAt(books.nowNs));
+        return books.isFair && books.derivatives.stream().anyMatch(each -> isLockedIn(each, account));
+    }
+
+    /** From version 7 on, orders are at risk without a position too. */
+    private boolean isLockedIn(Derivative of, int account) {
+        return (of.lots[account] != 0 || followsRisk()) && of.isStaleAt(books.nowNs);
+    }
+
+    private boolean followsRisk() {
+        return books.rules.has(Rules.Feature.RISK_LOCKS);
     }
 
     /** Whether the account may only close positions. */
@@ -49,7 +58,7 @@ final class LockOracle {
     private long staleRisk(int account) {
         long sum = 0;
         for (Derivative each : books.derivatives) {
-            if (each.lots[account] != 0 && each.isStaleAt(books.nowNs)) {
+            if (isLockedIn(each, account)) {
                 long longest = books.exposure(account, each, Side.BUY);
                 long shortest = books.exposure(account, each, Side.SELL);
                 sum += Math.max(
@@ -64,17 +73,23 @@ final class LockOracle {
     private long lossAtQuotes(Derivative future, int account) {
         long left = Math.abs(future.lots[account]);
         long loss = 0;
+        long[] closed = new long[Market.ACCOUNTS + 1];
         for (Books.Order quote : books.resting(future.id, future.lots[account] > 0 ? Side.SELL : Side.BUY)) {
-            long quantity = books.entering.contains(quote.id()) ? 0 : Math.min(left, quote.open());
+            long quantity = books.entering.contains(quote.id()) || quote.isMarket() ? 0 : Math.min(left, quote.open());
+            if (quote.isReduceOnly() && followsRisk()) {
+                quantity = Math.min(quantity, Math.max(0, books.opposed(quote) - closed[quote.account()]));
+                closed[quote.account()] += quantity;
+            }
             loss += future.value(quantity, lossOfAUnit(future, account, quote.price()));
             left -= quantity;
         }
         return loss;
     }
 
-    private static long lossOfAUnit(Derivative future, int account, long quote) {
+    private long lossOfAUnit(Derivative future, int account, long quote) {
         long sign = Long.signum(future.lots[account]);
-        if (quote == 0 || future.index == 0 || future.isCall() || sign * (future.anchor - quote) <= future.band()) {
+        boolean isLifted = future.isCall() && !followsRisk();
+        if (quote == 0 || future.index == 0 || isLifted || sign * (future.anchor - quote) <= future.band()) {
             return 0;
         }
         return Math.min(Math.max(0, sign * (future.mark - quote)), future.share(future.mark, MOST_LOSS_AT_QUOTES_PPM));
@@ -89,7 +104,7 @@ final class LockOracle {
                     "a price has passed the guard");
         }
         of.held = 0;
-        of.reference = books.isFirm ? of.reference : 0;
+        of.reference = books.isFirm && !books.rules.has(Rules.Feature.RESETTING_ANCHORS) ? of.reference : 0;
         of.anchorNs = books.nowNs;
     }
 

@@ -9,7 +9,9 @@ import java.util.Objects;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.AuctionIndicativeDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
+import org.tallystick.codecs.types.ChangeKind;
 import org.tallystick.codecs.types.OrdType;
+import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
@@ -40,9 +42,6 @@ final class Market {
     static final int COIN = 6;
     static final long PLENTY = 1_000_000_000;
 
-    /** Longer than a volatility auction, so that each timer event at the end of a play can end one. */
-    private static final Duration RESTING_STEP = Duration.ofSeconds(31);
-
     /** An auction may be extended once, and pegs and stops take turns. */
     private static final int QUIET_TIMER_EVENTS = 3;
 
@@ -59,13 +58,10 @@ final class Market {
     private final OneEngine engine;
     private final Map<Integer, Fields> lastDeposits = new HashMap<>();
     private long lastId;
-    private Rules rules;
 
     Market(Venue venue) {
         this.venue = venue;
-        rules = new Rules(venue.rules());
-        books.isFair = rules.has(Rules.Feature.FAIR_CLEARING);
-        books.isFirm = rules.has(Rules.Feature.FIRM_AUCTIONS);
+        books.follow(new Rules(venue.rules()));
         boolean isTight = venue.has(Venue.Trait.TIGHT_BUDGET);
         int work = isTight ? 64 : venue.has(Venue.Trait.SMALL_BOUNDS) ? 2 : 1_000;
         int fills = isTight ? 2 * work : work;
@@ -97,12 +93,11 @@ final class Market {
     }
 
     boolean hasVersion4() {
-        return rules.has(Rules.Feature.SOLVENCY);
+        return books.rules.has(Rules.Feature.SOLVENCY);
     }
 
     void upgrade() {
-        rules = Rules.NEWEST;
-        ask(new Request.Upgrade(rules.version()));
+        ask(new Request.Upgrade(Rules.NEWEST.version()));
     }
 
     /** One transaction; false if it was rejected. */
@@ -117,6 +112,13 @@ final class Market {
         }
         oracle.endTransaction();
         return feed.rejection == null;
+    }
+
+    /** Returns the order's id, or 0 if it was rejected. */
+    long enter(Request.New order) {
+        feed.beginRequest();
+        ask(order);
+        return feed.acceptedId;
     }
 
     private void onWithheld(Request request) {
@@ -144,7 +146,7 @@ final class Market {
     }
 
     /** An uncross at the price 0 changes nothing, and its rejection shows whether the instrument has unfinished work. */
-    private boolean isWaiting(int instrument) {
+    boolean isWaiting(int instrument) {
         ask(new Request.Uncross(instrument, 0L));
         return feed.rejection != RejectReason.PRICE_NOT_POSITIVE;
     }
@@ -154,7 +156,7 @@ final class Market {
         Request request = new Request.Command(VenueAccess.OPERATOR, command);
         books.isConfirming = command.message().equals("PriceConfirmationRequest");
         books.isGivingReference = command.message().equals("ReferencePriceRequest");
-        return request.firstRules() <= rules.version() && ask(request);
+        return request.firstRules() <= books.rules.version() && ask(request);
     }
 
     /** Gives a payment the greatest amount that passes. */
@@ -206,6 +208,26 @@ final class Market {
                 StatedTerms.NONE);
     }
 
+    Request change(ChangeKind kind, Books.Order order, Long quantity, Long limit) {
+        Derivative of = books.derivative(order.instrument());
+        oracle.auction(of.id).onRetreat();
+        return new Request.Change(
+                kind,
+                VenueAccess.TRADER,
+                order.account(),
+                of.id,
+                null,
+                order.id(),
+                null,
+                limit == null ? null : of.onTick(limit),
+                quantity == null ? null : of.onLot(quantity),
+                null,
+                QuantityMeaning.OPEN,
+                null,
+                "",
+                "");
+    }
+
     void fundAndPlace(int account, int instrument, Side side, long quantity, long price) {
         fundAndAsk(account, limit(account, instrument, side, quantity, price));
     }
@@ -225,7 +247,7 @@ final class Market {
         int quiet = 0;
         for (int events = 0; quiet < QUIET_TIMER_EVENTS && events < most; events++) {
             long before = feed.marketEvents;
-            pass(RESTING_STEP);
+            pass(venue.longerThanAnAuction());
             quiet = feed.marketEvents == before ? quiet + 1 : 0;
         }
         boolean isAtRest = quiet == QUIET_TIMER_EVENTS;

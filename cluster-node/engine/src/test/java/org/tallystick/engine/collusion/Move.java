@@ -68,6 +68,15 @@ record Move(Kind kind, int account, int instrument, Side side, int quantity, int
         WAIT(3),
         /** An hour passes, with an index and a computed mark price every ten minutes. */
         HOUR(0),
+        /** The index rests and the maker quotes around it, until a buy and a sell trade with the quotes. */
+        CALM(0),
+        /** The first of the moves that a {@link Comparison} makes in two ways. */
+        MARKET_OR_LIMIT(0),
+        THIS_OR_THAT_PHASE(0),
+        NO_LOT_OR_ONE(0),
+        WHOLE_OR_SLICES(0),
+        SMALL_OR_LARGE_LOT(0),
+        GUARD_OR_NONE(0),
         MARK(2),
         INDEX(1),
         COMPUTED_MARK(5),

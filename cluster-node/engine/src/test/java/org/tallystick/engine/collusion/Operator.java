@@ -1,6 +1,7 @@
 package org.tallystick.engine.collusion;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tallystick.codecs.PriceProtection.Settings.DEFAULTS;
 import static org.tallystick.engine.collusion.Market.about;
 import static org.tallystick.engine.collusion.Move.oneOf;
 
@@ -25,7 +26,14 @@ import org.tallystick.engine.reference.VenueAccess;
 
 /** Sets up a market, and makes the moves of everybody outside the coalition. It knows the fair prices. */
 final class Operator {
+    static final int DEFAULT_GUARD_PPM = 100_000;
+
     private static final int PERCENT = 10_000;
+    private static final int MOST_QUANTITY = 1_000;
+
+    /** Rounds of a calm market in which trading must return, besides one for each order that could start an auction. */
+    private static final int CALM_ROUNDS = 3;
+
     private static final int BYSTANDER_LOTS = 10;
     private static final String AMOUNT = "amount";
     private static final String MARK = "MarkRequest";
@@ -33,6 +41,7 @@ final class Operator {
     private static final String FINAL = "FinalPriceRequest";
     private static final List<Fields> USUAL_TIERS = List.of(tier(0, 10, 5));
     private static final List<Fields> LOW_TIERS = List.of(tier(0, 2, 1));
+    private static final List<Fields> THIN_TIERS = List.of(tier(0, 0.5, 0.25));
     private static final List<Fields> HIGH_TIERS = List.of(tier(0, 25, 20));
     private static final List<List<Fields>> TIERS = List.of(
             USUAL_TIERS,
@@ -53,11 +62,11 @@ final class Operator {
         Arrays.fill(fair, venue.price());
     }
 
-    private static Fields tier(long from, int initial, int maintenance) {
+    private static Fields tier(long from, double initial, double maintenance) {
         return Fields.of("tiers")
                 .with("fromValue", from)
-                .with("initialPpm", initial * PERCENT)
-                .with("maintenancePpm", maintenance * PERCENT);
+                .with("initialPpm", Math.round(initial * PERCENT))
+                .with("maintenancePpm", Math.round(maintenance * PERCENT));
     }
 
     /** The value of the fair price's jumps, on the open interest before each. No rule can prevent that loss. */
@@ -83,7 +92,7 @@ final class Operator {
                         .with("assetId", Market.COIN)
                         .with(AMOUNT, 1_000));
             }
-            if (venue.kinds().contains(Move.Kind.SPOT_STOP) || venue.has(Trait.SPOT_BOOK)) {
+            if (venue.kinds().contains(Move.Kind.SPOT_STOP) || venue.has(Trait.SPOT_BOOK) || venue.has(Trait.DEFAULT_PROTECTION)) {
                 setBands(Market.SPOT);
             }
         }
@@ -99,7 +108,7 @@ final class Operator {
                 .with("tickSize", of.tick)
                 .with("lotSize", of.lot)
                 .with("minQty", of.lot)
-                .with("maxQty", 1_000)
+                .with("maxQty", MOST_QUANTITY)
                 .with("clearingKind", kind)
                 .with("multiplier", of.multiplier)
                 .with("quoteAssetId", Market.USD)
@@ -171,7 +180,9 @@ final class Operator {
 
     private void setSafeguards(int id) {
         publish(INDEX, id);
-        if (venue.has(Trait.HIGH_MARGINS)) {
+        if (venue.has(Trait.THIN_MARGINS)) {
+            setTerms(id, THIN_TIERS, 5);
+        } else if (venue.has(Trait.HIGH_MARGINS)) {
             setTerms(id, HIGH_TIERS, 30);
         } else if (venue.has(Trait.LOW_MARGINS)) {
             setTerms(id, LOW_TIERS, 5);
@@ -182,16 +193,28 @@ final class Operator {
             market.operate(about("LiquidationBudgetRequest", id)
                     .with(AMOUNT, venue.price() * venue.units().multiplier()));
         }
-        if (venue.has(Trait.PRICE_GUARD)) {
+        if (venue.has(Trait.DEFAULT_PROTECTION)) {
+            market.operate(about("PriceGuardRequest", id).with("maxJump", DEFAULT_GUARD_PPM));
+        } else if (venue.has(Trait.PRICE_GUARD)) {
             market.operate(about("PriceGuardRequest", id).with("maxJump", 8 * PERCENT));
         }
     }
 
     private void setBands(int id) {
-        if (venue.has(Trait.PRICE_BANDS)) {
-            market.operate(about("ProtectionRequest", id)
-                    .with("dynamicBand", 8 * PERCENT)
-                    .with("auctionSeconds", id == Market.DERIVATIVES || venue.has(Trait.NO_AUCTIONS) ? null : 30));
+        Fields request = about("ProtectionRequest", id).with("collar", venue.has(Trait.COLLAR) ? 6 * PERCENT : null);
+        if (venue.has(Trait.DEFAULT_PROTECTION)) {
+            market.operate(request.with("collar", DEFAULTS.collar())
+                    .with("dynamicBand", DEFAULTS.dynamicBand())
+                    .with("staticBand", DEFAULTS.staticBand())
+                    .with("minTicks", DEFAULTS.minTicks())
+                    .with("auctionSeconds", DEFAULTS.auctionSeconds())
+                    .with("randomEndSeconds", DEFAULTS.randomEndSeconds()));
+        } else if (venue.has(Trait.PRICE_BANDS)) {
+            boolean hasAuctions = id != Market.DERIVATIVES && !venue.has(Trait.NO_AUCTIONS);
+            market.operate(request.with("dynamicBand", 8 * PERCENT)
+                    .with("auctionSeconds", hasAuctions ? Venue.AUCTION_SECONDS : null));
+        } else if (venue.has(Trait.COLLAR)) {
+            market.operate(request);
         }
     }
 
@@ -240,8 +263,9 @@ final class Operator {
     void make(Move move, RandomGenerator random) {
         int id = move.instrument();
         switch (move.kind()) {
-            case MAKER -> quote(id, move.quantity());
-            case WAIT -> market.pass(Duration.ofSeconds(oneOf(random, List.of(1, 1, 40, 90, 25 * 3_600))));
+            case MAKER -> quote(id, move.quantity(), fair[id]);
+            case CALM -> calm(market.books.derivative(id));
+            case WAIT -> market.pass(Duration.ofSeconds(oneOf(random, List.of(1L, 1L, venue.longerThanAnAuction().toSeconds() + 9, 90L, 25 * 3_600L))));
             case HOUR -> passAnHour();
             case LIQUIDATION_FEE -> setLiquidationFee(id, oneOf(random, List.of(0, 1, 5_000, 20_000, 50_000)));
             case FUNDING_TERMS ->
@@ -368,10 +392,30 @@ final class Operator {
         return market.books.derivative(id).onTick(fair[id]);
     }
 
-    private void quote(int id, int quantity) {
+    /** Only an operator ends an operator's phase, or confirms a price that the guard holds. */
+    private void calm(Derivative of) {
+        boolean isTrading = false;
+        for (int round = -market.books.orders.size(); round < CALM_ROUNDS && !isTrading; round++) {
+            market.pass(venue.longerThanAnAuction());
+            if (!market.operate(about(INDEX, of.id).with("price", fairPrice(of.id))) || !of.isLeftToItself()) {
+                return;
+            }
+            quote(of.id, MOST_QUANTITY, of.anchor);
+            isTrading = tradesAt(of, Side.BUY, of.anchor + of.tick) && tradesAt(of, Side.SELL, of.anchor - of.tick);
+        }
+        market.oracle.count("calm markets", 1);
+        market.oracle.expect(Promise.TRADING_RETURNS, isTrading, "no continuous trading at the index");
+    }
+
+    private boolean tradesAt(Derivative of, Side side, long price) {
+        long orderId = of.isContinuous() ? market.enter(market.limit(Market.MAKER, of.id, side, 1, price)) : 0;
+        return market.books.resultOf(orderId).taken > 0;
+    }
+
+    private void quote(int id, int quantity, long price) {
         market.ask(new Request.MassCancel(VenueAccess.OPERATOR, Market.MAKER, null, id, null));
-        market.fundAndPlace(Market.MAKER, id, Side.BUY, quantity, fair[id] - market.books.derivative(id).tick);
-        market.fundAndPlace(Market.MAKER, id, Side.SELL, quantity, fair[id] + market.books.derivative(id).tick);
+        market.fundAndPlace(Market.MAKER, id, Side.BUY, quantity, price - market.books.derivative(id).tick);
+        market.fundAndPlace(Market.MAKER, id, Side.SELL, quantity, price + market.books.derivative(id).tick);
     }
 
     private void reopen(int id) {

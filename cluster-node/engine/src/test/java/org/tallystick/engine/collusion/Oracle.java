@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.reference.VenueAccess;
 
@@ -29,13 +30,15 @@ final class Oracle {
     final DebtOracle debts = new DebtOracle(this);
     final LockOracle locks = new LockOracle(this);
     final ProtectionOracle protection = new ProtectionOracle(this);
+    final PriceOracle prices = new PriceOracle(this);
+    final FeeOracle fees = new FeeOracle(this);
     final MakerOracle makers = new MakerOracle(breaches::add);
     final LiquidityOracle liquidity = new LiquidityOracle(this);
     final List<AuctionOracle> auctions = IntStream.rangeClosed(1, Market.SPOT)
             .mapToObj(id -> new AuctionOracle(this, id))
             .toList();
 
-    /** The last breach of each promise of version 6, also under version 5. */
+    /** The last breach of each promise from version 5 on, even if the rules do not make that promise yet. */
     final Map<Promise, String> broken = new EnumMap<>(Promise.class);
 
     /** How often each kind of event and each reason occurred. */
@@ -145,8 +148,8 @@ final class Oracle {
     }
 
     void onUpgrade(int fromVersion) {
-        books.isFair = true;
-        books.isFirm = true;
+        books.follow(Rules.NEWEST);
+        fees.onUpgrade();
         auctions.forEach(AuctionOracle::abandon);
         leavesVersion3 = fromVersion == 3;
         count(
@@ -180,7 +183,7 @@ final class Oracle {
     void expect(Promise promise, boolean holds, String breach) {
         if (!holds && books.isFair) {
             broken.put(promise, breach);
-            require(!books.isFirm, breach);
+            require(!books.rules.has(promise.feature), breach);
         }
     }
 
@@ -405,6 +408,7 @@ final class Oracle {
             makers.onNoUncross(id);
         }
         liquidity.endTransaction();
+        prices.endTransaction();
         books.entering.clear();
         for (Derivative each : books.derivatives) {
             each.widestBand = Math.max(each.widestBand, each.band());

@@ -8,16 +8,19 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.agrona.DirectBuffer;
 import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.events.AccountClosedDecoder;
 import org.tallystick.codecs.events.AuctionUncrossedDecoder;
 import org.tallystick.codecs.events.CapacitySetDecoder;
+import org.tallystick.codecs.events.ClearingSetDecoder;
 import org.tallystick.codecs.events.ClosedOutDecoder;
 import org.tallystick.codecs.events.CommandRejectedDecoder;
 import org.tallystick.codecs.events.DebtChangedDecoder;
 import org.tallystick.codecs.events.DeleveragedDecoder;
+import org.tallystick.codecs.events.FeeRatesSetDecoder;
 import org.tallystick.codecs.events.FreezeChangedDecoder;
 import org.tallystick.codecs.events.IndexSetDecoder;
 import org.tallystick.codecs.events.InstrumentAmendedDecoder;
@@ -54,6 +57,7 @@ import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.AggressorSide;
+import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.DebtCause;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.MarkKind;
@@ -61,6 +65,7 @@ import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.OrderTermsDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.RestateReason;
+import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TransferKind;
@@ -88,6 +93,7 @@ final class OracleFeed implements FrameSink {
     RejectReason rejection;
     long shortfall;
     long bound;
+    long acceptedId;
 
     /** The trades, changes of orders and changes of phase so far. */
     long marketEvents;
@@ -103,6 +109,7 @@ final class OracleFeed implements FrameSink {
         rejection = null;
         shortfall = 0;
         bound = 0;
+        acceptedId = 0;
     }
 
     @Override
@@ -147,6 +154,8 @@ final class OracleFeed implements FrameSink {
                 oracle.changes.onOrder(event.order().accountId());
                 if (event.order().accountId() == VenueAccess.HOUSE) {
                     oracle.onLiquidationOrder();
+                } else {
+                    acceptedId = event.order().orderId();
                 }
                 oracle.count(event.order().ordType(), 1);
                 oracle.count(event.order().timeInForce(), 1);
@@ -156,6 +165,10 @@ final class OracleFeed implements FrameSink {
             case OrderRestatedDecoder.TEMPLATE_ID -> {
                 OrderRestatedDecoder event = as(new OrderRestatedDecoder());
                 oracle.count(event.reason(), 1);
+                oracle.prices.onRestated(event.order().orderId());
+                if (event.reason() == RestateReason.PRICE_BAND) {
+                    oracle.prices.onStopped(books.orders.get(event.order().orderId()));
+                }
                 // An uncross parks the pegs that the budget has left in the book, and only then chooses its price.
                 if (event.reason() == RestateReason.PARKED) {
                     oracle.onChangeIn(0);
@@ -291,15 +304,11 @@ final class OracleFeed implements FrameSink {
                 oracle.count(event.heldKind(), 1);
                 books.derivative(event.instrumentId()).held = event.price();
             }
-            case ProtectionSetDecoder.TEMPLATE_ID -> {
-                ProtectionSetDecoder event = as(new ProtectionSetDecoder());
-                books.derivative(event.instrumentId()).priceBandPpm = event.dynamicBand();
-                books.derivative(event.instrumentId()).hasAuctions = event.auctionSeconds() > 0;
-            }
+            case ProtectionSetDecoder.TEMPLATE_ID -> onProtection(as(new ProtectionSetDecoder()));
             case ReferencePriceSetDecoder.TEMPLATE_ID -> {
                 ReferencePriceSetDecoder event = as(new ReferencePriceSetDecoder());
                 Derivative of = books.derivative(event.instrumentId());
-                // From version 6 on, the operator's price moves along with the anchor, until the anchor catches up.
+                // Under version 6, the operator's price moves along with the anchor, until the anchor catches up.
                 if (books.isFair && books.isGivingReference || books.isFirm && of.reference > 0) {
                     of.reference = event.price() == of.anchor ? 0 : event.price();
                 }
@@ -311,13 +320,36 @@ final class OracleFeed implements FrameSink {
         }
     }
 
+    private void onProtection(ProtectionSetDecoder event) {
+        Derivative of = books.derivative(event.instrumentId());
+        of.priceBandPpm = LongStream.of(event.dynamicBand(), event.staticBand())
+                .filter(ppm -> ppm > 0)
+                .min()
+                .orElse(-1);
+        of.collarPpm = event.collar();
+        of.minTicks = event.minTicks();
+        of.hasAuctions = event.auctionSeconds() > 0;
+        if (of.id == Market.SPOT) {
+            of.reference = Math.max(0, event.referencePrice());
+        }
+    }
+
     private void onChangeEvent() {
         switch (header.templateId()) {
             case InstrumentAmendedDecoder.TEMPLATE_ID -> {
                 InstrumentAmendedDecoder event = as(new InstrumentAmendedDecoder());
                 Derivative of = books.derivative(event.instrumentId());
                 newRatePpm = of.lowestRatePpm;
+                oracle.fees.onInstrumentRates(of.id, new FeeOracle.Rates(event.makerFeePpm(), event.takerFeePpm()));
                 oracle.onAmended(of, event.tickSize(), event.lotSize());
+            }
+            case ClearingSetDecoder.TEMPLATE_ID -> {
+                ClearingSetDecoder event = as(new ClearingSetDecoder());
+                oracle.fees.onInstrumentRates(event.instrumentId(), new FeeOracle.Rates(event.clearing().makerFeePpm(), event.clearing().takerFeePpm()));
+            }
+            case FeeRatesSetDecoder.TEMPLATE_ID -> {
+                FeeRatesSetDecoder event = as(new FeeRatesSetDecoder());
+                oracle.fees.onOwnRates(event.participantId(), new FeeOracle.Rates(event.makerFeePpm(), event.takerFeePpm()));
             }
             case InstrumentDelistedDecoder.TEMPLATE_ID -> {
                 int id = as(new InstrumentDelistedDecoder()).instrumentId();
@@ -395,6 +427,9 @@ final class OracleFeed implements FrameSink {
         marketEvents++;
         oracle.onChangeIn(known.instrument());
         oracle.protection.onCancel(known, event.reason(), STOPS.contains(order.ordType()) && !isImmediate);
+        if (event.reason() == CancelReason.PRICE_BAND) {
+            oracle.prices.onStopped(known);
+        }
         oracle.auction(known.instrument()).onCancel(known, event.reason());
         oracle.liquidity.onCancel(
                 known, event.reason(), order.timeInForce() == TimeInForce.FOK ? known.open() : Math.max(0, minQty));
@@ -413,9 +448,8 @@ final class OracleFeed implements FrameSink {
         oracle.changes.onOrder(buy.account());
         oracle.changes.onOrder(sell.account());
         oracle.count(event.aggressor(), 1);
-        taker = event.aggressor() == AggressorSide.NONE
-                ? "an uncross"
-                : kindOf(event.aggressor() == AggressorSide.BUY ? buy : sell);
+        boolean isBuy = event.aggressor() == AggressorSide.BUY;
+        taker = event.aggressor() == AggressorSide.NONE ? "an uncross" : kindOf(isBuy ? buy : sell);
         books.lastTradeId = event.tradeId();
         marketEvents++;
         oracle.onChangeIn(event.instrumentId());
@@ -423,13 +457,17 @@ final class OracleFeed implements FrameSink {
             oracle.auction(event.instrumentId()).onTrade(buy, sell, event.price(), event.quantity());
         } else {
             oracle.liquidity.onContinuousTrade(buy, sell);
+            oracle.prices.onContinuousTrade(isBuy ? buy : sell, isBuy ? sell : buy, event.price());
+        }
+        if (event.instrumentId() == Market.SPOT) {
+            books.spot.reference = event.price();
         }
         if (event.instrumentId() != Market.SPOT) {
             Derivative of = books.derivative(event.instrumentId());
             oracle.onFill(buy, event.quantity(), event.price());
             oracle.onFill(sell, event.quantity(), event.price());
             if (event.aggressor() != AggressorSide.NONE) {
-                oracle.protection.onContinuousTrade(of, buy.account(), sell.account(), event.price());
+                oracle.protection.onContinuousTrade(of, isBuy ? buy : sell, event.price());
             }
             of.trade(buy.account(), sell.account(), event.quantity(), event.price());
         } else if (buy.isMarket() && event.aggressor() == AggressorSide.NONE) {
@@ -438,6 +476,21 @@ final class OracleFeed implements FrameSink {
                 oracle.locks.onSpotSpending(buy.account(), event.quantity() * event.price());
             }
         }
+        onFill(event, buy, event.buyFee());
+        onFill(event, sell, event.sellFee());
+    }
+
+    private void onFill(TradeDecoder event, Books.Order order, long statedFee) {
+        boolean isTaker = (event.aggressor() == AggressorSide.BUY) == (order.side() == Side.BUY);
+        FeeOracle.Role role = event.aggressor() == AggressorSide.NONE ? FeeOracle.Role.AUCTION : isTaker ? FeeOracle.Role.TAKER : FeeOracle.Role.MAKER;
+        long fee = statedFee == TradeDecoder.buyFeeNullValue() ? 0 : statedFee;
+        books.resultOf(order.id()).add(event.quantity(), event.price(), fee, role == FeeOracle.Role.MAKER);
+        oracle.fees.onFill(
+                order,
+                role,
+                books.derivative(order.instrument()).value(event.quantity(), event.price()),
+                fee,
+                Math.max(0, event.buyFee()) + Math.max(0, event.sellFee()));
     }
 
     private String kindOf(Books.Order aggressor) {
@@ -472,6 +525,13 @@ final class OracleFeed implements FrameSink {
         books.book(from, event.fromAccountId(), -event.amount(), isInside);
         books.book(to, event.toAccountId(), event.amount(), isInside);
         oracle.count(event.transferKind(), 1);
+        if (from == LedgerAccount.HOLD || to == LedgerAccount.HOLD) {
+            books.resultOf(event.causeId()).hold += to == LedgerAccount.HOLD ? event.amount() : -event.amount();
+        } else if (event.transferKind() == TransferKind.FUNDING && from == LedgerAccount.CASH) {
+            books.funding[event.fromAccountId()] -= event.amount();
+        } else if (event.transferKind() == TransferKind.FUNDING && to == LedgerAccount.CASH) {
+            books.funding[event.toAccountId()] += event.amount();
+        }
         if (from == LedgerAccount.POOL || to == LedgerAccount.POOL) {
             books.derivative(event.instrumentId()).pool += to == LedgerAccount.POOL ? event.amount() : -event.amount();
         }

@@ -2,9 +2,7 @@ package org.tallystick.engine.collusion;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.function.Predicate;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
@@ -14,33 +12,32 @@ import java.util.stream.Collectors;
  * @param realGaps see {@link Operator#realGaps}
  */
 record Play(Venue venue, List<Move> moves, Oracle oracle, long gain, long realGaps) {
+    /** The last move that is a {@link Comparison} is also made in a second run. */
     static Play of(Venue venue, List<Move> moves) {
-        Market market = new Market(venue);
-        Operator operator = new Operator(market);
-        operator.open();
-        market.oracle.reach.clear();
+        List<Move> placed = moves.stream().map(venue::place).toList();
+        int compared = placed.size() - 1;
+        while (compared >= 0 && Comparison.of(placed.get(compared)) == null) {
+            compared--;
+        }
+        Run run = new Run(venue, placed);
+        Market market = run.market;
         try {
-            for (int at = 0; at < moves.size(); at++) {
-                Move move = venue.place(moves.get(at));
-                RandomGenerator random = new SplittableRandom(move.variant());
-                if (move.kind().isOwn()) {
-                    new Coalition(market, move, random).make();
-                } else {
-                    operator.make(move, random);
-                }
-                if (at + 1 == Math.min(venue.upgradeAfter(), moves.size())) {
-                    operator.upgrade();
-                }
+            if (compared >= 0) {
+                Run second = new Run(venue, placed);
+                Comparison.Outcome other = second.compare(compared, true);
+                Comparison.of(placed.get(compared)).judge(run.compare(compared, false), other, market.oracle);
+                market.oracle.breaches.addAll(second.market.oracle.breaches);
             }
+            run.playUntil(placed.size());
             if (market.books.isFair) {
                 market.comeToRest();
             }
-            operator.close();
+            run.operator.close();
         } catch (RuntimeException e) {
             market.oracle.breaches.add("the engine stopped: " + e + " at " + e.getStackTrace()[0]);
         }
         long gain = Market.COALITION.stream().mapToLong(market.books::equity).sum();
-        return new Play(venue, moves, market.oracle, gain, operator.realGaps());
+        return new Play(venue, moves, market.oracle, gain, run.operator.realGaps());
     }
 
     /** The part of the gain that the fund, winners or bystanders have paid, and not a trader who bet against it. */

@@ -1,6 +1,7 @@
 package org.tallystick.engine.collusion;
 
 import java.util.BitSet;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.engine.reference.VenueAccess;
@@ -18,11 +19,13 @@ final class ProtectionOracle {
         books = oracle.books;
     }
 
-    /** A liquidation order may trade beyond the band on its winning side. */
-    void onContinuousTrade(Derivative of, int buyer, int seller, long price) {
-        if (books.isFair && of.index > 0 && of.priceBandPpm > 0) {
+    /** A liquidation order may trade beyond the band on its winning side, and from version 7 on any aggressor may. */
+    void onContinuousTrade(Derivative of, Books.Order taker, long price) {
+        if (books.isFair && of.index > 0 && !of.isWithinBands(price)) {
+            boolean mayWin = taker.account() == VenueAccess.HOUSE || books.rules.has(Rules.Feature.ONE_SIDED_BANDS);
+            oracle.count("trades beyond a band in the aggressor's favour", taker.account() == VenueAccess.HOUSE ? 0 : 1);
             oracle.require(
-                    of.isWithinBands(price) || (price > of.bandCentre() ? seller : buyer) == VenueAccess.HOUSE,
+                    mayWin && !of.isBeyondBands(taker.side(), price),
                     "trade outside the price band around the anchor");
         }
     }
@@ -31,6 +34,9 @@ final class ProtectionOracle {
         oracle.require(
                 !books.isFair || books.ordersOf(VenueAccess.HOUSE, of.id).isEmpty(),
                 "a liquidation order has started an auction");
+        if (phase == TradingPhase.VOLATILITY_AUCTION) {
+            oracle.prices.onVolatilityAuction(of);
+        }
         of.phase = phase;
     }
 

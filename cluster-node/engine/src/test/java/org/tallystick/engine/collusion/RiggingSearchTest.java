@@ -43,15 +43,17 @@ class RiggingSearchTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldFindAFlawOfVersion5(KnownFlaw flaw) {
-        TheftSearch search = flaw.search(5, SEED);
+    void shouldFindAFlawOfOlderRules(KnownFlaw flaw) {
+        TheftSearch search = flaw.search(flaw.fixedIn() - 1, SEED);
 
         Play found = search.find(MOST_PLAYS_FOR_A_FLAW, flaw::showsIn, TheftSearch::variety)
                 .orElseThrow(() -> new AssertionError(flaw + " was not found"));
 
         System.out.println(flaw + " after " + search.plays() + " plays, " + found);
-        Play again = Play.of(flaw.venue(Rules.NEWEST.version()), found.moves());
-        assertFalse(again.breaksAPromise(), again::toString);
+        for (int rules = flaw.fixedIn(); rules <= Rules.NEWEST.version(); rules++) {
+            Play again = Play.of(flaw.venue(rules), found.moves());
+            assertFalse(again.breaksAPromise(), again::toString);
+        }
     }
 
     @Test

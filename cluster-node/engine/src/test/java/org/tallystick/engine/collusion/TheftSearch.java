@@ -105,6 +105,8 @@ final class TheftSearch {
         }
         if (venue.kinds().contains(Move.Kind.CROWD)) {
             holdAnAuction(moves);
+        } else if (venue.kinds().contains(Move.Kind.MARKET_OR_LIMIT) && random.nextInt(4) > 0) {
+            compareAtTheEndOfAnAuction(moves, Move.draw(venue, random).in(1));
         }
         return moves;
     }
@@ -115,6 +117,13 @@ final class TheftSearch {
         Move first = moves.get(call).in(1);
         moves.add(random.nextInt(moves.size() / 2, moves.size() * 4 / 5), first.as(Move.Kind.REOPEN));
         moves.add(call, first.as(Move.Kind.CALL));
+    }
+
+    /** The comparison ends the auction, so an earlier one would leave little time to fill the book. */
+    private void compareAtTheEndOfAnAuction(List<Move> moves, Move any) {
+        moves.removeIf(move -> move.kind() == Move.Kind.MARKET_OR_LIMIT);
+        moves.add(random.nextInt(1 + moves.size() / 2), any.as(Move.Kind.CALL));
+        moves.add(any.as(Move.Kind.MARKET_OR_LIMIT));
     }
 
     /** Independent moves would rarely meet, so most continue with the account, instrument and quantity of an earlier one. */

@@ -31,7 +31,7 @@ class TheftSearchTest {
     private static final long SEED = Seeded.seed("tallystick.collusion.seed", 1);
     private static final int MOST_PLAYS_FOR_A_LEAK = 20_000;
     private static final int LONG_SEARCH = 10_000;
-    private static final List<Integer> SOLVENT_RULES = List.of(4, 5, 6);
+    private static final List<Integer> SOLVENT_RULES = List.of(4, 5, 6, 7);
 
     private static final List<Object> COMMON = List.of(
             "ClosedOut",
@@ -57,6 +57,7 @@ class TheftSearchTest {
             "upgrades from version 3 with positions",
             "upgrades from version 4 with positions",
             "upgrades from version 5 with positions",
+            "upgrades from version 6 with positions",
             "scheduled funding",
             "anchors with a basis",
             "locked accounts that close at a loss",

@@ -1,5 +1,8 @@
 package org.tallystick.engine.collusion;
 
+import static org.tallystick.codecs.PriceProtection.Settings.DEFAULTS;
+
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -17,9 +20,13 @@ import org.tallystick.engine.collusion.Move.Kind;
  */
 record Venue(
         int rules, int upgradeAfter, int derivatives, long price, Units units, Set<Trait> traits, List<Kind> kinds) {
+    /** Of a volatility auction with {@link Trait#PRICE_BANDS}. */
+    static final int AUCTION_SECONDS = 30;
+
     private static final int NEWEST = Rules.NEWEST.version();
-    private static final Set<Trait> SPECIAL = EnumSet.of(Trait.AUTOMATIC_BASIS, Trait.SPOT_BOOK, Trait.THIN_BOOKS);
-    private static final Set<Kind> AUCTION_COMMANDS = EnumSet.of(Kind.CALL, Kind.UNCROSS, Kind.REOPEN);
+    private static final Set<Trait> SPECIAL = EnumSet.of(Trait.AUTOMATIC_BASIS, Trait.SPOT_BOOK, Trait.THIN_BOOKS, Trait.THIN_MARGINS);
+    private static final Set<Trait> RARE = EnumSet.of(Trait.DEFAULT_PROTECTION, Trait.COLLAR);
+    private static final Set<Kind> IN_ANY_BOOK = EnumSet.of(Kind.CALL, Kind.UNCROSS, Kind.REOPEN, Kind.MARKET_OR_LIMIT, Kind.WHOLE_OR_SLICES);
 
     /**
      * Rules that meet only after several particular moves: funding and margin terms, cross margin, the budget, linked
@@ -169,6 +176,16 @@ record Venue(
                     Kind.ANY_ORDER,
                     Kind.BUST));
 
+    /** Each {@link Comparison} and the calm market, among the moves that could make a difference. */
+    private static final List<List<Kind>> THEMES_OF_COMPARISONS = List.of(
+            List.of(Kind.MARKET_OR_LIMIT, Kind.CROSS, Kind.CROSS, Kind.LIMIT, Kind.AMBUSH, Kind.LADDER, Kind.EXIT, Kind.EXIT, Kind.DEPOSIT),
+            List.of(Kind.MARKET_OR_LIMIT, Kind.CROSS, Kind.CALL, Kind.LADDER, Kind.EXIT, Kind.ANY_ORDER, Kind.PAIR, Kind.ICEBERG, Kind.STOP_LOSS, Kind.STEP, Kind.TYPO),
+            List.of(Kind.CALM, Kind.REFERENCE_PRICE, Kind.INDEX_GAP, Kind.STEP, Kind.BASIS, Kind.CONFIRM, Kind.OUTAGE, Kind.LIMIT, Kind.FOLLOWER, Kind.STOP_LOSS, Kind.SWEEP, Kind.BUST),
+            List.of(Kind.THIS_OR_THAT_PHASE, Kind.CROSS, Kind.LIMIT, Kind.LIMIT, Kind.ANY_ORDER, Kind.QUOTE, Kind.BASIS, Kind.TYPO, Kind.CALL, Kind.EXIT, Kind.WITHDRAW),
+            List.of(Kind.NO_LOT_OR_ONE, Kind.LIMIT, Kind.LIMIT, Kind.QUOTE, Kind.ICEBERG, Kind.BRACKET, Kind.TYPO, Kind.WAIT, Kind.INDEX, Kind.WITHDRAW),
+            List.of(Kind.WHOLE_OR_SLICES, Kind.SMALL_OR_LARGE_LOT, Kind.FEES, Kind.FEE_RATES, Kind.LIMIT, Kind.TAKE, Kind.REPLACE, Kind.BUST, Kind.PAYOUT),
+            List.of(Kind.GUARD_OR_NONE, Kind.CROSS, Kind.LIMIT, Kind.LADDER, Kind.MAKER, Kind.STEP, Kind.WITHDRAW, Kind.STOP_LOSS));
+
     /** Those with which the derivatives are listed. */
     record Units(int tick, int lot, int multiplier) {
         static final Units ONES = new Units(1, 1, 1);
@@ -193,12 +210,18 @@ record Venue(
         HIGH_MARGINS,
         /** Margins of 2% and 1%, unless they are high. */
         LOW_MARGINS,
+        /** Margins of 0.5% and 0.25%, so that an ordinary funding rate exceeds the step. They override the others. */
+        THIN_MARGINS,
         /** From version 5 on, a liquidation fee of 0.1%, and funding every second with a period of a minute. */
         SETTLEMENT_TERMS,
         /** In each {@link Kind#HOUR}, the operator lets the basis of the future follow its quotes. */
         AUTOMATIC_BASIS,
         EMPTY_FUND,
         BUDGET,
+        /** The collar, price bands, volatility auctions and price guard that the tools set. They override the next three. */
+        DEFAULT_PROTECTION,
+        /** A collar of 6%, which is nearer than the price bands of 8%. */
+        COLLAR,
         PRICE_BANDS,
         PRICE_GUARD,
         PRICE_AGE,
@@ -228,11 +251,11 @@ record Venue(
         return Stream.concat(always, Stream.of(more)).toList();
     }
 
-    /** Half begin under the newest rules, three in eight upgrade to them, and the rest stay under version 4 or 5. */
+    /** Half begin under the newest rules, three in eight upgrade to them, and the rest stay under version 4, 5 or 6. */
     static Venue drawSolvent(Random random) {
         return switch (random.nextInt(8)) {
-            case 0 -> draw(random.nextInt(4, 6), 0, random);
-            case 1, 2, 3 -> draw(random.nextInt(3, 6), random.nextInt(1, 12), random);
+            case 0 -> draw(random.nextInt(4, NEWEST), 0, random);
+            case 1, 2, 3 -> draw(random.nextInt(3, NEWEST), random.nextInt(1, 12), random);
             default -> draw(NEWEST, 0, random);
         };
     }
@@ -240,7 +263,7 @@ record Venue(
     /** Each venue omits and favours other kinds of move, or has a theme, so that rare combinations become likely. */
     static Venue draw(int rules, int upgradeAfter, Random random) {
         Set<Trait> traits = EnumSet.allOf(Trait.class);
-        traits.removeIf(trait -> SPECIAL.contains(trait) || random.nextInt(5) < 3);
+        traits.removeIf(trait -> SPECIAL.contains(trait) || random.nextInt(5) < (RARE.contains(trait) ? 4 : 3));
         boolean isSteady = random.nextBoolean();
         boolean isFixed = random.nextBoolean();
         int omittedPercent = Move.oneOf(random, List.of(0, 40, 60));
@@ -260,20 +283,20 @@ record Venue(
                 1 + random.nextInt(Market.DERIVATIVES),
                 price * units.tick,
                 units,
-                traits,
+                Protection.CHOSEN.applyTo(traits),
                 random.nextBoolean() ? Move.oneOf(random, THEMES) : kinds);
     }
 
     static Venue drawWithMakers(Random random) {
-        Venue any = draw(random.nextInt(8) == 0 ? 5 : NEWEST, 0, random);
+        Venue any = draw(random.nextInt(8) == 0 ? random.nextInt(5, NEWEST) : NEWEST, 0, random);
         return new Venue(
                 any.rules, 0, any.derivatives, any.price, any.units, any.traits, Move.oneOf(random, THEMES_OF_MAKERS));
     }
 
-    /** Most have one derivative, so that the moves of a plan meet. */
+    /** Most have one derivative, so that the moves of a plan meet. A quarter upgrade from version 6. */
     static Venue drawForRigging(Random random) {
         Venue any = draw(NEWEST, 0, random);
-        List<Kind> theme = Move.oneOf(random, THEMES_OF_RIGGING);
+        List<Kind> theme = Move.oneOf(random, random.nextInt(5) < 2 ? THEMES_OF_COMPARISONS : THEMES_OF_RIGGING);
         Set<Trait> traits = EnumSet.noneOf(Trait.class);
         traits.addAll(any.traits);
         if (theme.contains(Kind.CROWD) && random.nextInt(3) > 0) {
@@ -283,19 +306,23 @@ record Venue(
         if (theme.contains(Kind.STOP_LOSS)) {
             traits.add(Trait.PRICE_BANDS);
         }
+        if (theme.contains(Kind.GUARD_OR_NONE)) {
+            traits.add(Trait.THIN_MARGINS);
+        }
         if (random.nextInt(5) == 0) {
             traits.add(Trait.SPOT_BOOK);
         }
         if (random.nextBoolean()) {
             traits.add(Trait.THIN_BOOKS);
         }
-        int derivatives = theme.contains(Kind.DEPOSIT) || random.nextInt(4) == 0 ? Market.FUTURE : 1;
-        return new Venue(NEWEST, 0, derivatives, any.price, any.units, traits, theme);
+        int derivatives = theme.contains(Kind.DEPOSIT) || theme.contains(Kind.BASIS) || random.nextInt(4) == 0 ? Market.FUTURE : 1;
+        int upgradeAfter = random.nextInt(4) == 0 ? random.nextInt(1, 16) : 0;
+        return new Venue(upgradeAfter > 0 ? NEWEST - 1 : NEWEST, upgradeAfter, derivatives, any.price, any.units, Protection.CHOSEN.applyTo(traits), theme);
     }
 
     /** The move as this venue plays it. */
     Move place(Move move) {
-        boolean isInABook = move.kind().isOwn() || AUCTION_COMMANDS.contains(move.kind());
+        boolean isInABook = move.kind().isOwn() || IN_ANY_BOOK.contains(move.kind());
         return has(Trait.SPOT_BOOK) && isInABook && move.instrument() == 1 ? move.in(Market.SPOT) : move;
     }
 
@@ -304,7 +331,12 @@ record Venue(
     }
 
     boolean hasSpot() {
-        return has(Trait.SPOT_BOOK) || kinds.contains(Kind.SPOT_ORDER) || kinds.contains(Kind.SPOT_STOP);
+        return has(Trait.SPOT_BOOK) || Stream.of(Kind.SPOT_ORDER, Kind.SPOT_STOP, Kind.SMALL_OR_LARGE_LOT).anyMatch(kinds::contains);
+    }
+
+    /** A timer event after this time ends a volatility auction, or extends it. */
+    Duration longerThanAnAuction() {
+        return Duration.ofSeconds(1L + (has(Trait.DEFAULT_PROTECTION) ? DEFAULTS.auctionSeconds() + DEFAULTS.randomEndSeconds() : AUCTION_SECONDS));
     }
 
     @Override
