@@ -33,8 +33,14 @@ tests flows 25 '20,000 random flows against the reference engine' \
     cluster-node/engine RandomFlowsTest,BundledFlowsTest,ListPagesTest random.flows=20000 bundled.flows=120 list.orders=1000000
 tests theft 5 '50,000 plays of the search for theft' \
     cluster-node/engine TheftSearchTest collusion.plays=50000
-tests rigging 3 '50,000 plays of the search for rigged auctions, blocked books and locks' \
+tests rigging 4 '50,000 plays of the search for rigged auctions, prices, locks and fees' \
     cluster-node/engine RiggingSearchTest rigging.plays=50000
+for protection in defaults off; do
+    tests theft-$protection 4 "the search for theft, with protection: $protection" \
+        cluster-node/engine "'TheftSearchTest#shouldFindNoTheft*'" collusion.plays=50000 protection=$protection
+    tests rigging-$protection 4 "the search for rigging, with protection: $protection" \
+        cluster-node/engine "'RiggingSearchTest#shouldFindNoRigging*'" rigging.plays=50000 protection=$protection
+done
 tests stalls 9 '50,000 plays of the search for stalls' \
     cluster-node/engine StallSearchTest stalls.plays=50000
 tests elections 12 '100,000 simulated runs of elections, and 25,000 with handovers' \
@@ -70,7 +76,7 @@ part guest 70 'systemd, Docker, power cuts and a kubelet, in a QEMU guest (root,
 
 list() {
     for i in "${!names[@]}"; do
-        printf '%-12s %4d min  %s\n' "${names[i]}" "${minutes[i]}" "${purposes[i]}"
+        printf '%-16s %4d min  %s\n' "${names[i]}" "${minutes[i]}" "${purposes[i]}"
     done
 }
 

@@ -50,7 +50,7 @@ enum KnownFlaw {
 
     private static final int PLAYS_OF_ONE_START = 20;
 
-    private final Promise promise;
+    final Promise promise;
     private final Set<Trait> traits;
     private final List<Kind> kinds;
 

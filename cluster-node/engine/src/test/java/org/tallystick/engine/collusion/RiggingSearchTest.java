@@ -3,8 +3,11 @@ package org.tallystick.engine.collusion;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +21,7 @@ import org.tallystick.testing.Seeded;
 
 /**
  * Traders try to break each {@link Promise}. {@code -Dtallystick.rigging.plays=N} sets the length of the search under the
- * newest rules, and {@code -Dtallystick.rigging.seed=S} draws other plans.
+ * newest rules, and {@code -Dtallystick.rigging.seed=S} draws other plans. See also {@link Protection#CHOSEN}.
  */
 @Tag("slow")
 class RiggingSearchTest {
@@ -34,6 +37,9 @@ class RiggingSearchTest {
             "protections triggered by an uncross",
             "further slices",
             "spending beside a lock",
+            "market orders that trade at the collar",
+            "trades beyond a band in the aggressor's favour",
+            "calm markets",
             CancelReason.PRICE_BAND,
             CancelReason.FOK_NOT_FILLABLE,
             RejectReason.STALE_PRICE,
@@ -57,6 +63,13 @@ class RiggingSearchTest {
     }
 
     @Test
+    void shouldKnowAFlawForEachPromise() {
+        assertEquals(
+                EnumSet.allOf(Promise.class),
+                Stream.of(KnownFlaw.values()).map(flaw -> flaw.promise).collect(Collectors.toSet()));
+    }
+
+    @Test
     void shouldFindNoRiggingUnderTheNewestRules() {
         TheftSearch search = TheftSearch.inAnyVenue(SEED, Venue::drawForRigging, PLAYS);
 
@@ -65,5 +78,6 @@ class RiggingSearchTest {
         System.out.println(search.plays() + " plays of seed " + SEED + " reached " + search.reach);
         assertEquals(Optional.empty(), found);
         assertEquals(List.of(), search.missed(REACHED), "never reached");
+        assertEquals(List.of(), search.missed(List.of((Object[]) Comparison.values())), "never compared");
     }
 }

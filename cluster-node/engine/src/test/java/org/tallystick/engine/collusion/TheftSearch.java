@@ -38,9 +38,10 @@ final class TheftSearch {
         return play.oracle().reach.size() / 3.0 + 20 * play.oracle().strain();
     }
 
-    /** The events and reasons among these that no play has reached. */
+    /** The events and reasons among these that no play has reached, although the protection allows them. */
     List<String> missed(List<Object> wanted) {
         return wanted.stream()
+                .filter(Protection.CHOSEN::allows)
                 .map(TheftSearch::nameOf)
                 .filter(name -> !reach.containsKey(name))
                 .toList();
@@ -106,7 +107,7 @@ final class TheftSearch {
         if (venue.kinds().contains(Move.Kind.CROWD)) {
             holdAnAuction(moves);
         } else if (venue.kinds().contains(Move.Kind.MARKET_OR_LIMIT) && random.nextInt(4) > 0) {
-            compareAtTheEndOfAnAuction(moves, Move.draw(venue, random).in(1));
+            compareAtTheEndOfAnAuction(moves, Move.draw(venue, random).in(1).by(moves.get(0).account()));
         }
         return moves;
     }
@@ -119,7 +120,7 @@ final class TheftSearch {
         moves.add(call, first.as(Move.Kind.CALL));
     }
 
-    /** The comparison ends the auction, so an earlier one would leave little time to fill the book. */
+    /** The comparison ends the auction, so an earlier one would leave little time to fill the book. Most first moves open a position. */
     private void compareAtTheEndOfAnAuction(List<Move> moves, Move any) {
         moves.removeIf(move -> move.kind() == Move.Kind.MARKET_OR_LIMIT);
         moves.add(random.nextInt(1 + moves.size() / 2), any.as(Move.Kind.CALL));

@@ -23,7 +23,7 @@ import org.tallystick.testing.Seeded;
 
 /**
  * {@code -Dtallystick.collusion.plays=N} sets the length of the search from version 4 on, and
- * {@code -Dtallystick.collusion.seed=S} draws other plans.
+ * {@code -Dtallystick.collusion.seed=S} draws other plans. See also {@link Protection#CHOSEN}.
  */
 @Tag("slow")
 class TheftSearchTest {

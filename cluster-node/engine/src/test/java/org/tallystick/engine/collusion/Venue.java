@@ -251,9 +251,9 @@ record Venue(
         return Stream.concat(always, Stream.of(more)).toList();
     }
 
-    /** Half begin under the newest rules, three in eight upgrade to them, and the rest stay under version 4, 5 or 6. */
+    /** Half begin under the newest rules, three in eight upgrade to them, and with mixed protection the rest stay under version 4, 5 or 6. */
     static Venue drawSolvent(Random random) {
-        return switch (random.nextInt(8)) {
+        return switch (random.nextInt(Protection.CHOSEN == Protection.MIXED ? 0 : 1, 8)) {
             case 0 -> draw(random.nextInt(4, NEWEST), 0, random);
             case 1, 2, 3 -> draw(random.nextInt(3, NEWEST), random.nextInt(1, 12), random);
             default -> draw(NEWEST, 0, random);
@@ -288,7 +288,8 @@ record Venue(
     }
 
     static Venue drawWithMakers(Random random) {
-        Venue any = draw(random.nextInt(8) == 0 ? random.nextInt(5, NEWEST) : NEWEST, 0, random);
+        boolean isOlder = Protection.CHOSEN == Protection.MIXED && random.nextInt(8) == 0;
+        Venue any = draw(isOlder ? random.nextInt(5, NEWEST) : NEWEST, 0, random);
         return new Venue(
                 any.rules, 0, any.derivatives, any.price, any.units, any.traits, Move.oneOf(random, THEMES_OF_MAKERS));
     }
@@ -305,6 +306,9 @@ record Venue(
         }
         if (theme.contains(Kind.STOP_LOSS)) {
             traits.add(Trait.PRICE_BANDS);
+        }
+        if (theme.contains(Kind.WHOLE_OR_SLICES)) {
+            traits.add(Trait.FEES);
         }
         if (theme.contains(Kind.GUARD_OR_NONE)) {
             traits.add(Trait.THIN_MARGINS);
