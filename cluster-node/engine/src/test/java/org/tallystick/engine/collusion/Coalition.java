@@ -223,8 +223,10 @@ final class Coalition {
                         Market.opposite(order.side()),
                         Math.min(quantity, order.open()),
                         order.limit() > 0 ? order.limit() : price);
-            case REPLACE -> market.ask(market.change(ChangeKind.REPLACE, order, quantity, order.limit() > 0 ? price : null));
-            case WORST_REPLACE -> atWorst(order.side(), limit -> market.change(ChangeKind.REPLACE, order, quantity, limit));
+            case REPLACE ->
+                market.ask(market.change(ChangeKind.REPLACE, order, quantity, order.limit() > 0 ? price : null));
+            case WORST_REPLACE ->
+                atWorst(order.side(), limit -> market.change(ChangeKind.REPLACE, order, quantity, limit));
             case REDUCE -> market.ask(market.change(ChangeKind.REDUCE, order, quantity, null));
             default -> market.ask(market.change(ChangeKind.CANCEL, order, null, null));
         }

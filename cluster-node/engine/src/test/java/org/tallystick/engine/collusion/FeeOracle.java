@@ -74,7 +74,8 @@ final class FeeOracle {
             oracle.expect(
                     Promise.FEE_IGNORES_SPLITS,
                     false,
-                    "an order has paid " + rounding.overpaid + " and received " + rounding.overreceived + " parts too many");
+                    "an order has paid " + rounding.overpaid + " and received " + rounding.overreceived
+                            + " parts too many");
         }
     }
 

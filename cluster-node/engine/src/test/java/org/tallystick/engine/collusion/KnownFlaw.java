@@ -38,15 +38,33 @@ enum KnownFlaw {
     SELLER_PASSES_A_BID(Promise.BEST_PRICE, Set.of(Trait.PRICE_BANDS, Trait.NO_AUCTIONS), Kind.LIMIT, Kind.SWEEP),
     AUCTION_FOR_A_GOOD_PRICE(Promise.BEST_PRICE, Set.of(Trait.DEFAULT_PROTECTION), Kind.LIMIT, Kind.INDEX_GAP),
     BAND_CANCELS_A_BID(Promise.GOOD_PRICE_STAYS, Set.of(Trait.PRICE_BANDS, Trait.NO_AUCTIONS), Kind.LIMIT, Kind.SWEEP),
-    AUCTION_PASSES_THE_COLLAR(Promise.WITHIN_THE_COLLAR, Set.of(Trait.DEFAULT_PROTECTION), Kind.LIMIT, Kind.DEPOSIT, Kind.ANY_ORDER, Kind.EXIT),
-    MARKET_ORDER_MISSES_THE_AUCTION(Promise.MARKET_ORDER_GETS_NO_LESS, Set.of(), Kind.CROSS, Kind.DEPOSIT, Kind.LADDER, Kind.AMBUSH, Kind.EXIT, Kind.EXIT, Kind.MARKET_OR_LIMIT),
+    AUCTION_PASSES_THE_COLLAR(
+            Promise.WITHIN_THE_COLLAR,
+            Set.of(Trait.DEFAULT_PROTECTION),
+            Kind.LIMIT,
+            Kind.DEPOSIT,
+            Kind.ANY_ORDER,
+            Kind.EXIT),
+    MARKET_ORDER_MISSES_THE_AUCTION(
+            Promise.MARKET_ORDER_GETS_NO_LESS,
+            Set.of(),
+            Kind.CROSS,
+            Kind.DEPOSIT,
+            Kind.LADDER,
+            Kind.AMBUSH,
+            Kind.EXIT,
+            Kind.EXIT,
+            Kind.MARKET_OR_LIMIT),
     AUCTION_HAS_TWO_PRICES(Promise.ONE_PRICE, Set.of(), Kind.CROWD, Kind.LIMIT, Kind.AMBUSH, Kind.EXIT),
-    BANDS_FLEE_THE_INDEX(Promise.TRADING_RETURNS, Set.of(Trait.DEFAULT_PROTECTION), Kind.REFERENCE_PRICE, Kind.INDEX_GAP, Kind.CALM),
+    BANDS_FLEE_THE_INDEX(
+            Promise.TRADING_RETURNS, Set.of(Trait.DEFAULT_PROTECTION), Kind.REFERENCE_PRICE, Kind.INDEX_GAP, Kind.CALM),
     AUCTION_LIFTS_THE_LOCK(Promise.LOCK_IGNORES_THE_PHASE, Set.of(), Kind.CROSS, Kind.LIMIT, Kind.THIS_OR_THAT_PHASE),
-    ORDER_ALONE_LOCKS_NOTHING(Promise.LOCK_IGNORES_ONE_LOT, Set.of(Trait.DEFAULT_PROTECTION), Kind.LIMIT, Kind.TYPO, Kind.NO_LOT_OR_ONE),
+    ORDER_ALONE_LOCKS_NOTHING(
+            Promise.LOCK_IGNORES_ONE_LOT, Set.of(Trait.DEFAULT_PROTECTION), Kind.LIMIT, Kind.TYPO, Kind.NO_LOT_OR_ONE),
     SLICES_RAISE_THE_FEE(Promise.FEE_IGNORES_SPLITS, Set.of(Trait.FEES), Kind.LIMIT, Kind.WHOLE_OR_SLICES),
     LOTS_RAISE_THE_HOLD(Promise.HOLD_IGNORES_SPLITS, Set.of(Trait.FEES), Kind.LIMIT, Kind.SMALL_OR_LARGE_LOT),
-    GUARD_SPLITS_FUNDING(Promise.FUNDING_IGNORES_SPLITS, Set.of(Trait.THIN_MARGINS), Kind.CROSS, Kind.LIMIT, Kind.GUARD_OR_NONE);
+    GUARD_SPLITS_FUNDING(
+            Promise.FUNDING_IGNORES_SPLITS, Set.of(Trait.THIN_MARGINS), Kind.CROSS, Kind.LIMIT, Kind.GUARD_OR_NONE);
 
     private static final int PLAYS_OF_ONE_START = 20;
 
@@ -62,11 +80,15 @@ enum KnownFlaw {
 
     /** The first version that makes the promise. */
     int fixedIn() {
-        return IntStream.iterate(1, version -> version + 1).filter(version -> new Rules(version).has(promise.feature)).findFirst().orElseThrow();
+        return IntStream.iterate(1, version -> version + 1)
+                .filter(version -> new Rules(version).has(promise.feature))
+                .findFirst()
+                .orElseThrow();
     }
 
     Venue venue(int rules) {
-        boolean needsAFuture = promise.feature == Rules.Feature.MEASURED_GUARDS || promise == Promise.LOCK_IGNORES_THE_PHASE;
+        boolean needsAFuture =
+                promise.feature == Rules.Feature.MEASURED_GUARDS || promise == Promise.LOCK_IGNORES_THE_PHASE;
         return new Venue(rules, needsAFuture ? Market.FUTURE : 1, 100, traits, kinds);
     }
 

@@ -88,7 +88,8 @@ final class LiquidityOracle {
 
     private boolean isAllowed(Derivative of, Books.Order taker, long price) {
         return books.rules.has(Rules.Feature.ONE_SIDED_BANDS)
-                ? !of.isBeyondBands(taker.side(), price) && !(taker.isMarket() && of.isBeyondCollar(taker.side(), price))
+                ? !of.isBeyondBands(taker.side(), price)
+                        && !(taker.isMarket() && of.isBeyondCollar(taker.side(), price))
                 : of.isWithinBands(price);
     }
 

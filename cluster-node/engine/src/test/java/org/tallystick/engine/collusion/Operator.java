@@ -92,7 +92,9 @@ final class Operator {
                         .with("assetId", Market.COIN)
                         .with(AMOUNT, 1_000));
             }
-            if (venue.kinds().contains(Move.Kind.SPOT_STOP) || venue.has(Trait.SPOT_BOOK) || venue.has(Trait.DEFAULT_PROTECTION)) {
+            if (venue.kinds().contains(Move.Kind.SPOT_STOP)
+                    || venue.has(Trait.SPOT_BOOK)
+                    || venue.has(Trait.DEFAULT_PROTECTION)) {
                 setBands(Market.SPOT);
             }
         }
@@ -265,7 +267,9 @@ final class Operator {
         switch (move.kind()) {
             case MAKER -> quote(id, move.quantity(), fair[id]);
             case CALM -> calm(market.books.derivative(id));
-            case WAIT -> market.pass(Duration.ofSeconds(oneOf(random, List.of(1L, 1L, venue.longerThanAnAuction().toSeconds() + 9, 90L, 25 * 3_600L))));
+            case WAIT ->
+                market.pass(Duration.ofSeconds(oneOf(
+                        random, List.of(1L, 1L, venue.longerThanAnAuction().toSeconds() + 9, 90L, 25 * 3_600L))));
             case HOUR -> passAnHour();
             case LIQUIDATION_FEE -> setLiquidationFee(id, oneOf(random, List.of(0, 1, 5_000, 20_000, 50_000)));
             case FUNDING_TERMS ->
@@ -392,12 +396,12 @@ final class Operator {
         return market.books.derivative(id).onTick(fair[id]);
     }
 
-    /** Only an operator ends an operator's phase, or confirms a price that the guard holds. */
+    /** Only an operator ends an operator's phase, or confirms a price that the guard holds. No bid fits below one tick. */
     private void calm(Derivative of) {
         boolean isTrading = false;
         for (int round = -market.books.orders.size(); round < CALM_ROUNDS && !isTrading; round++) {
             market.pass(venue.longerThanAnAuction());
-            if (!market.operate(about(INDEX, of.id).with("price", fairPrice(of.id))) || !of.isLeftToItself()) {
+            if (!market.operate(about(INDEX, of.id).with("price", fairPrice(of.id))) || !of.isLeftToItself() || of.anchor == of.tick) {
                 return;
             }
             quote(of.id, MOST_QUANTITY, of.anchor);

@@ -345,11 +345,15 @@ final class OracleFeed implements FrameSink {
             }
             case ClearingSetDecoder.TEMPLATE_ID -> {
                 ClearingSetDecoder event = as(new ClearingSetDecoder());
-                oracle.fees.onInstrumentRates(event.instrumentId(), new FeeOracle.Rates(event.clearing().makerFeePpm(), event.clearing().takerFeePpm()));
+                oracle.fees.onInstrumentRates(
+                        event.instrumentId(),
+                        new FeeOracle.Rates(
+                                event.clearing().makerFeePpm(), event.clearing().takerFeePpm()));
             }
             case FeeRatesSetDecoder.TEMPLATE_ID -> {
                 FeeRatesSetDecoder event = as(new FeeRatesSetDecoder());
-                oracle.fees.onOwnRates(event.participantId(), new FeeOracle.Rates(event.makerFeePpm(), event.takerFeePpm()));
+                oracle.fees.onOwnRates(
+                        event.participantId(), new FeeOracle.Rates(event.makerFeePpm(), event.takerFeePpm()));
             }
             case InstrumentDelistedDecoder.TEMPLATE_ID -> {
                 int id = as(new InstrumentDelistedDecoder()).instrumentId();
@@ -482,7 +486,9 @@ final class OracleFeed implements FrameSink {
 
     private void onFill(TradeDecoder event, Books.Order order, long statedFee) {
         boolean isTaker = (event.aggressor() == AggressorSide.BUY) == (order.side() == Side.BUY);
-        FeeOracle.Role role = event.aggressor() == AggressorSide.NONE ? FeeOracle.Role.AUCTION : isTaker ? FeeOracle.Role.TAKER : FeeOracle.Role.MAKER;
+        FeeOracle.Role role = event.aggressor() == AggressorSide.NONE
+                ? FeeOracle.Role.AUCTION
+                : isTaker ? FeeOracle.Role.TAKER : FeeOracle.Role.MAKER;
         long fee = statedFee == TradeDecoder.buyFeeNullValue() ? 0 : statedFee;
         books.resultOf(order.id()).add(event.quantity(), event.price(), fee, role == FeeOracle.Role.MAKER);
         oracle.fees.onFill(

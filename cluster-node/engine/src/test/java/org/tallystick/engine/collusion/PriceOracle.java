@@ -44,7 +44,9 @@ final class PriceOracle {
                 .filter(each -> Books.isWorse(taker.side(), price, each.price()))
                 .findFirst()
                 .ifPresent(better -> oracle.expect(
-                        Promise.BEST_PRICE, false, "a trade at " + price + " has passed an order at " + better.price()));
+                        Promise.BEST_PRICE,
+                        false,
+                        "a trade at " + price + " has passed an order at " + better.price()));
     }
 
     /** Liquidation orders have a limit of their own. */

@@ -23,10 +23,10 @@ final class ProtectionOracle {
     void onContinuousTrade(Derivative of, Books.Order taker, long price) {
         if (books.isFair && of.index > 0 && !of.isWithinBands(price)) {
             boolean mayWin = taker.account() == VenueAccess.HOUSE || books.rules.has(Rules.Feature.ONE_SIDED_BANDS);
-            oracle.count("trades beyond a band in the aggressor's favour", taker.account() == VenueAccess.HOUSE ? 0 : 1);
+            oracle.count(
+                    "trades beyond a band in the aggressor's favour", taker.account() == VenueAccess.HOUSE ? 0 : 1);
             oracle.require(
-                    mayWin && !of.isBeyondBands(taker.side(), price),
-                    "trade outside the price band around the anchor");
+                    mayWin && !of.isBeyondBands(taker.side(), price), "trade outside the price band around the anchor");
         }
     }
 

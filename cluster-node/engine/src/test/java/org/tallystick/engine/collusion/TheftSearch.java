@@ -107,7 +107,8 @@ final class TheftSearch {
         if (venue.kinds().contains(Move.Kind.CROWD)) {
             holdAnAuction(moves);
         } else if (venue.kinds().contains(Move.Kind.MARKET_OR_LIMIT) && random.nextInt(4) > 0) {
-            compareAtTheEndOfAnAuction(moves, Move.draw(venue, random).in(1).by(moves.get(0).account()));
+            compareAtTheEndOfAnAuction(
+                    moves, Move.draw(venue, random).in(1).by(moves.get(0).account()));
         }
         return moves;
     }

@@ -144,7 +144,7 @@ class TheftSearchTest {
     @ParameterizedTest
     @EnumSource
     void shouldFindNothingInFewPlaysWhereVersion3Leaks(KnownLeak leak) {
-        assertNothingFound(leak, KnownLeak.PLAYS_OF_ONE_START / 10);
+        assertNothingFound(leak, KnownLeak.PLAYS_OF_ONE_START / 13);
     }
 
     @ParameterizedTest

@@ -24,9 +24,11 @@ record Venue(
     static final int AUCTION_SECONDS = 30;
 
     private static final int NEWEST = Rules.NEWEST.version();
-    private static final Set<Trait> SPECIAL = EnumSet.of(Trait.AUTOMATIC_BASIS, Trait.SPOT_BOOK, Trait.THIN_BOOKS, Trait.THIN_MARGINS);
+    private static final Set<Trait> SPECIAL =
+            EnumSet.of(Trait.AUTOMATIC_BASIS, Trait.SPOT_BOOK, Trait.THIN_BOOKS, Trait.THIN_MARGINS);
     private static final Set<Trait> RARE = EnumSet.of(Trait.DEFAULT_PROTECTION, Trait.COLLAR);
-    private static final Set<Kind> IN_ANY_BOOK = EnumSet.of(Kind.CALL, Kind.UNCROSS, Kind.REOPEN, Kind.MARKET_OR_LIMIT, Kind.WHOLE_OR_SLICES);
+    private static final Set<Kind> IN_ANY_BOOK =
+            EnumSet.of(Kind.CALL, Kind.UNCROSS, Kind.REOPEN, Kind.MARKET_OR_LIMIT, Kind.WHOLE_OR_SLICES);
 
     /**
      * Rules that meet only after several particular moves: funding and margin terms, cross margin, the budget, linked
@@ -178,13 +180,83 @@ record Venue(
 
     /** Each {@link Comparison} and the calm market, among the moves that could make a difference. */
     private static final List<List<Kind>> THEMES_OF_COMPARISONS = List.of(
-            List.of(Kind.MARKET_OR_LIMIT, Kind.CROSS, Kind.CROSS, Kind.LIMIT, Kind.AMBUSH, Kind.LADDER, Kind.EXIT, Kind.EXIT, Kind.DEPOSIT),
-            List.of(Kind.MARKET_OR_LIMIT, Kind.CROSS, Kind.CALL, Kind.LADDER, Kind.EXIT, Kind.ANY_ORDER, Kind.PAIR, Kind.ICEBERG, Kind.STOP_LOSS, Kind.STEP, Kind.TYPO),
-            List.of(Kind.CALM, Kind.REFERENCE_PRICE, Kind.INDEX_GAP, Kind.STEP, Kind.BASIS, Kind.CONFIRM, Kind.OUTAGE, Kind.LIMIT, Kind.FOLLOWER, Kind.STOP_LOSS, Kind.SWEEP, Kind.BUST),
-            List.of(Kind.THIS_OR_THAT_PHASE, Kind.CROSS, Kind.LIMIT, Kind.LIMIT, Kind.ANY_ORDER, Kind.QUOTE, Kind.BASIS, Kind.TYPO, Kind.CALL, Kind.EXIT, Kind.WITHDRAW),
-            List.of(Kind.NO_LOT_OR_ONE, Kind.LIMIT, Kind.LIMIT, Kind.QUOTE, Kind.ICEBERG, Kind.BRACKET, Kind.TYPO, Kind.WAIT, Kind.INDEX, Kind.WITHDRAW),
-            List.of(Kind.WHOLE_OR_SLICES, Kind.SMALL_OR_LARGE_LOT, Kind.FEES, Kind.FEE_RATES, Kind.LIMIT, Kind.TAKE, Kind.REPLACE, Kind.BUST, Kind.PAYOUT),
-            List.of(Kind.GUARD_OR_NONE, Kind.CROSS, Kind.LIMIT, Kind.LADDER, Kind.MAKER, Kind.STEP, Kind.WITHDRAW, Kind.STOP_LOSS));
+            List.of(
+                    Kind.MARKET_OR_LIMIT,
+                    Kind.CROSS,
+                    Kind.CROSS,
+                    Kind.LIMIT,
+                    Kind.AMBUSH,
+                    Kind.LADDER,
+                    Kind.EXIT,
+                    Kind.EXIT,
+                    Kind.DEPOSIT),
+            List.of(
+                    Kind.MARKET_OR_LIMIT,
+                    Kind.CROSS,
+                    Kind.CALL,
+                    Kind.LADDER,
+                    Kind.EXIT,
+                    Kind.ANY_ORDER,
+                    Kind.PAIR,
+                    Kind.ICEBERG,
+                    Kind.STOP_LOSS,
+                    Kind.STEP,
+                    Kind.TYPO),
+            List.of(
+                    Kind.CALM,
+                    Kind.REFERENCE_PRICE,
+                    Kind.INDEX_GAP,
+                    Kind.STEP,
+                    Kind.BASIS,
+                    Kind.CONFIRM,
+                    Kind.OUTAGE,
+                    Kind.LIMIT,
+                    Kind.FOLLOWER,
+                    Kind.STOP_LOSS,
+                    Kind.SWEEP,
+                    Kind.BUST),
+            List.of(
+                    Kind.THIS_OR_THAT_PHASE,
+                    Kind.CROSS,
+                    Kind.LIMIT,
+                    Kind.LIMIT,
+                    Kind.ANY_ORDER,
+                    Kind.QUOTE,
+                    Kind.BASIS,
+                    Kind.TYPO,
+                    Kind.CALL,
+                    Kind.EXIT,
+                    Kind.WITHDRAW),
+            List.of(
+                    Kind.NO_LOT_OR_ONE,
+                    Kind.LIMIT,
+                    Kind.LIMIT,
+                    Kind.QUOTE,
+                    Kind.ICEBERG,
+                    Kind.BRACKET,
+                    Kind.TYPO,
+                    Kind.WAIT,
+                    Kind.INDEX,
+                    Kind.WITHDRAW),
+            List.of(
+                    Kind.WHOLE_OR_SLICES,
+                    Kind.SMALL_OR_LARGE_LOT,
+                    Kind.FEES,
+                    Kind.FEE_RATES,
+                    Kind.LIMIT,
+                    Kind.TAKE,
+                    Kind.REPLACE,
+                    Kind.BUST,
+                    Kind.PAYOUT),
+            List.of(
+                    Kind.GUARD_OR_NONE,
+                    Kind.CROSS,
+                    Kind.LIMIT,
+                    Kind.LADDER,
+                    Kind.MAKER,
+                    Kind.STEP,
+                    Kind.WITHDRAW,
+                    Kind.STOP_LOSS));
 
     /** Those with which the derivatives are listed. */
     record Units(int tick, int lot, int multiplier) {
@@ -319,9 +391,18 @@ record Venue(
         if (random.nextBoolean()) {
             traits.add(Trait.THIN_BOOKS);
         }
-        int derivatives = theme.contains(Kind.DEPOSIT) || theme.contains(Kind.BASIS) || random.nextInt(4) == 0 ? Market.FUTURE : 1;
+        int derivatives = theme.contains(Kind.DEPOSIT) || theme.contains(Kind.BASIS) || random.nextInt(4) == 0
+                ? Market.FUTURE
+                : 1;
         int upgradeAfter = random.nextInt(4) == 0 ? random.nextInt(1, 16) : 0;
-        return new Venue(upgradeAfter > 0 ? NEWEST - 1 : NEWEST, upgradeAfter, derivatives, any.price, any.units, Protection.CHOSEN.applyTo(traits), theme);
+        return new Venue(
+                upgradeAfter > 0 ? NEWEST - 1 : NEWEST,
+                upgradeAfter,
+                derivatives,
+                any.price,
+                any.units,
+                Protection.CHOSEN.applyTo(traits),
+                theme);
     }
 
     /** The move as this venue plays it. */
@@ -335,12 +416,17 @@ record Venue(
     }
 
     boolean hasSpot() {
-        return has(Trait.SPOT_BOOK) || Stream.of(Kind.SPOT_ORDER, Kind.SPOT_STOP, Kind.SMALL_OR_LARGE_LOT).anyMatch(kinds::contains);
+        return has(Trait.SPOT_BOOK)
+                || Stream.of(Kind.SPOT_ORDER, Kind.SPOT_STOP, Kind.SMALL_OR_LARGE_LOT)
+                        .anyMatch(kinds::contains);
     }
 
     /** A timer event after this time ends a volatility auction, or extends it. */
     Duration longerThanAnAuction() {
-        return Duration.ofSeconds(1L + (has(Trait.DEFAULT_PROTECTION) ? DEFAULTS.auctionSeconds() + DEFAULTS.randomEndSeconds() : AUCTION_SECONDS));
+        return Duration.ofSeconds(1L
+                + (has(Trait.DEFAULT_PROTECTION)
+                        ? DEFAULTS.auctionSeconds() + DEFAULTS.randomEndSeconds()
+                        : AUCTION_SECONDS));
     }
 
     @Override
