@@ -401,7 +401,9 @@ final class Operator {
         boolean isTrading = false;
         for (int round = -market.books.orders.size(); round < CALM_ROUNDS && !isTrading; round++) {
             market.pass(venue.longerThanAnAuction());
-            if (!market.operate(about(INDEX, of.id).with("price", fairPrice(of.id))) || !of.isLeftToItself() || of.anchor == of.tick) {
+            if (!market.operate(about(INDEX, of.id).with("price", fairPrice(of.id)))
+                    || !of.isLeftToItself()
+                    || of.anchor == of.tick) {
                 return;
             }
             quote(of.id, MOST_QUANTITY, of.anchor);
