@@ -10,9 +10,11 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.PegType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.engine.reference.VenueAccess;
@@ -96,9 +98,11 @@ final class Books {
         /** A market order, or a stop that executes as one. */
         MARKET,
         LINKED,
-        DATED,
-        PEGGED
+        DATED
     }
+
+    /** What a peg follows. The offset is in ticks. */
+    record Peg(PegType type, long offset) {}
 
     /** A peg's price differs from its limit. Neither is positive if it is absent. */
     record Order(
@@ -110,16 +114,21 @@ final class Books {
             long price,
             long open,
             Standing standing,
-            Set<Feature> features) {
+            Set<Feature> features,
+            Peg peg) {
         private static final Set<Standing> UNCOUNTED =
                 EnumSet.of(Standing.SLEEPING, Standing.ELECTED, Standing.HELD, Standing.AT_BAND);
 
         Order withOpen(long quantity) {
-            return new Order(id, account, instrument, side, limit, price, quantity, standing, features);
+            return new Order(id, account, instrument, side, limit, price, quantity, standing, features, peg);
         }
 
         Order withoutId() {
-            return new Order(0, account, instrument, side, limit, price, open, standing, features);
+            return new Order(0, account, instrument, side, limit, price, open, standing, features, peg);
+        }
+
+        Order restingAt(long other) {
+            return new Order(id, account, instrument, side, limit, other, open, Standing.ACTIVE, features, peg);
         }
 
         boolean counts() {
@@ -139,7 +148,7 @@ final class Books {
         }
 
         boolean isPegged() {
-            return features.contains(Feature.PEGGED);
+            return peg != null;
         }
 
         boolean isDated() {
@@ -205,11 +214,45 @@ final class Books {
 
     /** One side of a book, the best price first. */
     List<Order> resting(int instrument, Side side) {
+        return resting(instrument, side, UnaryOperator.identity());
+    }
+
+    /** The same for another view of each order. */
+    List<Order> resting(int instrument, Side side, UnaryOperator<Order> view) {
         return orders.values().stream()
                 .filter(order -> order.instrument == instrument && order.side == side)
+                .map(view)
                 .filter(order -> order.standing == Standing.ACTIVE || order.standing == Standing.IN_AUCTION)
                 .sorted(Comparator.comparingLong(order -> side == Side.BUY ? -order.price : order.price))
                 .toList();
+    }
+
+    /** A parked peg as it would rest in continuous trading, if it would have a price. Any other order is returned as it is. */
+    Order unparked(Order order) {
+        if (order.standing != Standing.PARKED) {
+            return order;
+        }
+        long tick = derivative(order.instrument).tick;
+        long bid = bestUnpegged(order.instrument, Side.BUY) / tick;
+        long ask = bestUnpegged(order.instrument, Side.SELL) / tick;
+        long followed = switch (order.peg.type) {
+            case BID -> bid;
+            case ASK -> ask;
+            default -> bid == 0 || ask == 0 ? 0 : (bid + ask + (order.side == Side.BUY ? 0 : 1)) / 2;
+        };
+        long price = (followed + order.peg.offset) * tick;
+        if (followed == 0 || price <= 0) {
+            return order;
+        }
+        return order.restingAt(order.limit > 0 && isWorse(order.side, price, order.limit) ? order.limit : price);
+    }
+
+    private long bestUnpegged(int instrument, Side side) {
+        return resting(instrument, side).stream()
+                .filter(order -> !order.isPegged() && !order.isMarket())
+                .mapToLong(Order::price)
+                .findFirst()
+                .orElse(0);
     }
 
     /** The long or short position that an account would have if its counted orders of a side filled. */

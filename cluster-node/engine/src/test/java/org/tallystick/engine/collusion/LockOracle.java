@@ -74,7 +74,13 @@ final class LockOracle {
         long left = Math.abs(future.lots[account]);
         long loss = 0;
         long[] closed = new long[Market.ACCOUNTS + 1];
-        for (Books.Order quote : books.resting(future.id, future.lots[account] > 0 ? Side.SELL : Side.BUY)) {
+        Side side = future.lots[account] > 0 ? Side.SELL : Side.BUY;
+        // A lock is measured before its command, and so before a new order moves the prices of parked pegs.
+        boolean countsParked = followsRisk()
+                && books.entering.stream()
+                        .map(books.orders::get)
+                        .noneMatch(each -> each != null && each.instrument() == future.id);
+        for (Books.Order quote : books.resting(future.id, side, each -> countsParked ? books.unparked(each) : each)) {
             long quantity = books.entering.contains(quote.id()) || quote.isMarket() ? 0 : Math.min(left, quote.open());
             if (quote.isReduceOnly() && followsRisk()) {
                 quantity = Math.min(quantity, Math.max(0, books.opposed(quote) - closed[quote.account()]));

@@ -397,7 +397,8 @@ final class OracleFeed implements FrameSink {
                 Math.max(0, order.price()),
                 order.leavesQty(),
                 standing,
-                featuresOf(order, terms));
+                featuresOf(order, terms),
+                order.ordType() == OrdType.PEGGED ? new Books.Peg(terms.pegType(), terms.pegOffset()) : null);
         marketEvents++;
         oracle.onChangeIn(next.instrument());
         books.put(next);
@@ -416,7 +417,6 @@ final class OracleFeed implements FrameSink {
             case MARKET -> !MARKETS.contains(order.ordType());
             case LINKED -> terms == null || terms.ocoOrderId() <= 0 && terms.bracketOrderId() <= 0;
             case DATED -> order.timeInForce() != TimeInForce.GTD;
-            case PEGGED -> order.ordType() != OrdType.PEGGED;
         });
         return features;
     }

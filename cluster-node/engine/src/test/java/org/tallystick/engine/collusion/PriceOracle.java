@@ -52,7 +52,7 @@ final class PriceOracle {
     /** Liquidation orders have a limit of their own. */
     void checkCollar(Books.Order order, long price, long collar) {
         if (order.isMarket() && order.account() != VenueAccess.HOUSE) {
-            oracle.count("market orders that trade at the collar", price == collar ? 1 : 0);
+            oracle.count("fills of market orders under a collar", collar > 0 && collar < Long.MAX_VALUE ? 1 : 0);
             oracle.expect(
                     Promise.WITHIN_THE_COLLAR,
                     !Books.isWorse(order.side(), price, collar),

@@ -25,7 +25,7 @@ enum Protection {
 
     private static final Set<Object> EFFECTS = Set.of(
             "PriceHeld",
-            "market orders that trade at the collar",
+            "fills of market orders under a collar",
             "trades beyond a band in the aggressor's favour",
             OutsidePrice.FINAL,
             CancelReason.PRICE_BAND,

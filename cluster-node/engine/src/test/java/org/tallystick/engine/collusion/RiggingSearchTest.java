@@ -37,7 +37,7 @@ class RiggingSearchTest {
             "protections triggered by an uncross",
             "further slices",
             "spending beside a lock",
-            "market orders that trade at the collar",
+            "fills of market orders under a collar",
             "trades beyond a band in the aggressor's favour",
             "calm markets",
             CancelReason.PRICE_BAND,

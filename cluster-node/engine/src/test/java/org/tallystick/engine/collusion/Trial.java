@@ -125,7 +125,7 @@ final class Trial {
                 StatedTerms.NONE);
     }
 
-    /** The second run changes the phase first. That must leave the orders as they are, or the risk would differ. */
+    /** The second run changes the phase first. That may park pegs, but must leave the other orders as they are, or the risk would differ. */
     Outcome withdrawInAPhase() {
         if (isSecond) {
             market.ask(new Request.ChangePhase(of.id, oneOf(random, PHASES)));
@@ -150,7 +150,7 @@ final class Trial {
     private Outcome withdraw(long extraPosition, long tolerance) {
         market.deposit(account, AMPLE);
         List<Object> risk = new ArrayList<>();
-        books.orders.values().forEach(order -> risk.add(order.withoutId()));
+        books.orders.values().forEach(order -> risk.add(books.unparked(order).withoutId()));
         for (Derivative each : books.derivatives) {
             long unsettled = each.gainAt(account, each.mark);
             long position = each.lots[account] - (each.id == of.id ? extraPosition : 0);

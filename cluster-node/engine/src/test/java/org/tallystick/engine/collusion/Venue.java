@@ -217,6 +217,7 @@ record Venue(
                     Kind.BUST),
             List.of(
                     Kind.THIS_OR_THAT_PHASE,
+                    Kind.FOLLOWER,
                     Kind.CROSS,
                     Kind.LIMIT,
                     Kind.LIMIT,
