@@ -6,8 +6,8 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
- * The part of the {@link Oracle} for the uncrosses of one instrument: their volume, their one price, and the collar. No event marks the last part of an
- * uncross. So each part gets a verdict, and the latest verdict counts once the instrument does something else.
+ * The part of the {@link Oracle} for the uncrosses of one instrument: their volume, their one price, and the collar. No event
+ * marks the last part of an uncross. So each part gets a verdict, and the latest verdict counts once the instrument does something else.
  */
 final class AuctionOracle {
     private final Oracle oracle;

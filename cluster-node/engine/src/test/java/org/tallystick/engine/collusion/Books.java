@@ -227,9 +227,12 @@ final class Books {
                 .toList();
     }
 
-    /** A parked peg as it would rest in continuous trading, if it would have a price. Any other order is returned as it is. */
+    /**
+     * A peg that the phase keeps parked, as it would rest in continuous trading. Any other order is returned as it is, also a peg
+     * without a price or one that waits for the work budget.
+     */
     Order unparked(Order order) {
-        if (order.standing != Standing.PARKED) {
+        if (order.standing != Standing.PARKED || derivative(order.instrument).isContinuous()) {
             return order;
         }
         long tick = derivative(order.instrument).tick;

@@ -17,7 +17,7 @@ enum Comparison {
     SMALL_OR_LARGE_LOT(Promise.HOLD_IGNORES_SPLITS, Kind.SMALL_OR_LARGE_LOT, Trial::bidInLots),
     GUARD_OR_NONE(Promise.FUNDING_IGNORES_SPLITS, Kind.GUARD_OR_NONE, Trial::payFunding);
 
-    final Promise promise;
+    private final Promise promise;
     private final Kind kind;
     private final Function<Trial, Outcome> way;
 

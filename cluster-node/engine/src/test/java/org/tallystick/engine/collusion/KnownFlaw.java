@@ -8,8 +8,8 @@ import org.tallystick.engine.collusion.Move.Kind;
 import org.tallystick.engine.collusion.Venue.Trait;
 
 /**
- * The ways in which a {@link Promise} is broken by the last version that does not make it. As for a {@link KnownLeak}, the search gets no plan, but a venue and
- * a few kinds of move, so that no easier flaw hides this one.
+ * The ways in which a {@link Promise} is broken by the last version that does not make it. As for a {@link KnownLeak}, the search
+ * gets no plan, but a venue and a few kinds of move, so that no easier flaw hides this one.
  */
 enum KnownFlaw {
     PAIR_SETS_THE_PRICE(Promise.FIRM_UNCROSS, Set.of(), Kind.CALL, Kind.LIMIT, Kind.PAIR, Kind.REOPEN),

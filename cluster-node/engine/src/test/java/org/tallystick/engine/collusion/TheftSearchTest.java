@@ -28,7 +28,7 @@ import org.tallystick.testing.Seeded;
 @Tag("slow")
 class TheftSearchTest {
     private static final int PLAYS = Integer.getInteger("tallystick.collusion.plays", 800);
-    private static final long SEED = Seeded.seed("tallystick.collusion.seed", 1);
+    private static final long SEED = Seeded.seed("tallystick.collusion.seed", 2);
     private static final int MOST_PLAYS_FOR_A_LEAK = 20_000;
     private static final int LONG_SEARCH = 10_000;
     private static final List<Integer> SOLVENT_RULES = List.of(4, 5, 6, 7);
