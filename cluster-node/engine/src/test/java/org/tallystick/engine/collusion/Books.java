@@ -227,12 +227,9 @@ final class Books {
                 .toList();
     }
 
-    /**
-     * A peg that the phase keeps parked, as it would rest in continuous trading. Any other order is returned as it is, also a peg
-     * without a price or one that waits for the work budget.
-     */
+    /** A parked peg as it would rest in continuous trading, if it would have a price. Any other order is returned as it is. */
     Order unparked(Order order) {
-        if (order.standing != Standing.PARKED || derivative(order.instrument).isContinuous()) {
+        if (order.standing != Standing.PARKED) {
             return order;
         }
         long tick = derivative(order.instrument).tick;

@@ -25,6 +25,7 @@ enum Protection {
 
     private static final Set<Object> EFFECTS = Set.of(
             "PriceHeld",
+            "auction fills of spot stops",
             "fills of market orders under a collar",
             "trades beyond a band in the aggressor's favour",
             OutsidePrice.FINAL,
