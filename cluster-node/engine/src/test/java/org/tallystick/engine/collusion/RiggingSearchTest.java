@@ -3,8 +3,11 @@ package org.tallystick.engine.collusion;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +21,7 @@ import org.tallystick.testing.Seeded;
 
 /**
  * Traders try to break each {@link Promise}. {@code -Dtallystick.rigging.plays=N} sets the length of the search under the
- * newest rules, and {@code -Dtallystick.rigging.seed=S} draws other plans.
+ * newest rules, and {@code -Dtallystick.rigging.seed=S} draws other plans. See also {@link Protection#CHOSEN}.
  */
 @Tag("slow")
 class RiggingSearchTest {
@@ -34,6 +37,9 @@ class RiggingSearchTest {
             "protections triggered by an uncross",
             "further slices",
             "spending beside a lock",
+            "fills of market orders under a collar",
+            "trades beyond a band in the aggressor's favour",
+            "calm markets",
             CancelReason.PRICE_BAND,
             CancelReason.FOK_NOT_FILLABLE,
             RejectReason.STALE_PRICE,
@@ -43,15 +49,24 @@ class RiggingSearchTest {
 
     @ParameterizedTest
     @EnumSource
-    void shouldFindAFlawOfVersion5(KnownFlaw flaw) {
-        TheftSearch search = flaw.search(5, SEED);
+    void shouldFindAFlawOfOlderRules(KnownFlaw flaw) {
+        TheftSearch search = flaw.search(flaw.fixedIn() - 1, SEED);
 
         Play found = search.find(MOST_PLAYS_FOR_A_FLAW, flaw::showsIn, TheftSearch::variety)
                 .orElseThrow(() -> new AssertionError(flaw + " was not found"));
 
         System.out.println(flaw + " after " + search.plays() + " plays, " + found);
-        Play again = Play.of(flaw.venue(Rules.NEWEST.version()), found.moves());
-        assertFalse(again.breaksAPromise(), again::toString);
+        for (int rules = flaw.fixedIn(); rules <= Rules.NEWEST.version(); rules++) {
+            Play again = Play.of(flaw.venue(rules), found.moves());
+            assertFalse(again.breaksAPromise(), again::toString);
+        }
+    }
+
+    @Test
+    void shouldKnowAFlawForEachPromise() {
+        assertEquals(
+                EnumSet.allOf(Promise.class),
+                Stream.of(KnownFlaw.values()).map(flaw -> flaw.promise).collect(Collectors.toSet()));
     }
 
     @Test
@@ -63,5 +78,6 @@ class RiggingSearchTest {
         System.out.println(search.plays() + " plays of seed " + SEED + " reached " + search.reach);
         assertEquals(Optional.empty(), found);
         assertEquals(List.of(), search.missed(REACHED), "never reached");
+        assertEquals(List.of(), search.missed(List.of((Object[]) Comparison.values())), "never compared");
     }
 }

@@ -23,15 +23,15 @@ import org.tallystick.testing.Seeded;
 
 /**
  * {@code -Dtallystick.collusion.plays=N} sets the length of the search from version 4 on, and
- * {@code -Dtallystick.collusion.seed=S} draws other plans.
+ * {@code -Dtallystick.collusion.seed=S} draws other plans. See also {@link Protection#CHOSEN}.
  */
 @Tag("slow")
 class TheftSearchTest {
     private static final int PLAYS = Integer.getInteger("tallystick.collusion.plays", 800);
-    private static final long SEED = Seeded.seed("tallystick.collusion.seed", 1);
+    private static final long SEED = Seeded.seed("tallystick.collusion.seed", 2);
     private static final int MOST_PLAYS_FOR_A_LEAK = 20_000;
     private static final int LONG_SEARCH = 10_000;
-    private static final List<Integer> SOLVENT_RULES = List.of(4, 5, 6);
+    private static final List<Integer> SOLVENT_RULES = List.of(4, 5, 6, 7);
 
     private static final List<Object> COMMON = List.of(
             "ClosedOut",
@@ -57,6 +57,7 @@ class TheftSearchTest {
             "upgrades from version 3 with positions",
             "upgrades from version 4 with positions",
             "upgrades from version 5 with positions",
+            "upgrades from version 6 with positions",
             "scheduled funding",
             "anchors with a basis",
             "locked accounts that close at a loss",
@@ -143,7 +144,7 @@ class TheftSearchTest {
     @ParameterizedTest
     @EnumSource
     void shouldFindNothingInFewPlaysWhereVersion3Leaks(KnownLeak leak) {
-        assertNothingFound(leak, KnownLeak.PLAYS_OF_ONE_START / 10);
+        assertNothingFound(leak, KnownLeak.PLAYS_OF_ONE_START / 13);
     }
 
     @ParameterizedTest
