@@ -168,7 +168,8 @@ final class MoneyCommandsTest {
     @Test
     void shouldComputeAMarkOnlyWithAnIndex() {
         addPerpetual("COBALT");
-        seat.type("buy 1 COBALT at 101 --as MAKER", "money mark COBALT").fails(FAILED, "Without an index", "money index");
+        seat.type("buy 1 COBALT at 101 --as MAKER", "money mark COBALT")
+                .fails(FAILED, "Without an index", "money index");
         seat.type("money index COBALT 100", "money mark COBALT").says("mark 100.0");
     }
 
