@@ -824,4 +824,8 @@
         <field name="instrumentId" id="48" type="OptionalId" description="Only the protections that cover this instrument"/>
         <field name="mmpGroup" id="6900" type="OptionalName" description="Only the protection of this group"/>
     </sbe:message>
+    <sbe:message name="CalendarZoneSet" id="740" sinceVersion="4" description="The time zone of a calendar, which lasts while that calendar has steps">
+        <field name="calendar" id="5632" type="Name"/>
+        <field name="zone" id="6920" type="Description" description="Its name in the IANA database, or an offset; empty for none"/>
+    </sbe:message>
 </sbe:messageSchema>

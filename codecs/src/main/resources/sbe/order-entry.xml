@@ -1445,4 +1445,14 @@
         <field name="instrumentId" id="48" type="Id"/>
         <field name="mmpGroup" id="6900" type="OptionalName"/>
     </sbe:message>
+    <sbe:message name="CalendarZoneRequest" id="179" sinceVersion="4" description="State the time zone of a calendar that has steps">
+        <field name="header" id="5000" type="commandHeader"/>
+        <field name="calendar" id="5632" type="Name" description="The name of the calendar"/>
+        <field name="zone" id="6920" type="Description" description="Its name in the IANA database, or an offset such as +05:30; default: none"/>
+    </sbe:message>
+    <sbe:message name="ListedZone" id="180" sinceVersion="4" description="Precedes an instrument's steps in the list SCHEDULE, if its calendar has a time zone">
+        <field name="header" id="5000" type="reportHeader"/>
+        <field name="instrumentId" id="48" type="Id"/>
+        <field name="zone" id="6920" type="Description"/>
+    </sbe:message>
 </sbe:messageSchema>

@@ -632,4 +632,8 @@
         <field name="instrumentId" id="2" type="Id"/>
         <field name="mmpGroup" id="3" type="OptionalName"/>
     </sbe:message>
+    <sbe:message name="CalendarZoneRecord" id="106" sinceVersion="4" description="Follows the chunks of a calendar that has a time zone">
+        <field name="calendar" id="5632" type="Name"/>
+        <field name="zone" id="6920" type="Description"/>
+    </sbe:message>
 </sbe:messageSchema>

@@ -90,7 +90,9 @@ public record Rules(int version) {
         /** Fees and holds are rounded once for each order. */
         ORDER_FEES(7),
         /** The event and the reports of a bust state the refunded fees. */
-        BUST_FEES(7);
+        BUST_FEES(7),
+        /** The log holds the time zone of a calendar. */
+        CALENDAR_ZONES(7);
 
         private final int since;
 

@@ -34,6 +34,7 @@ final class ClientMessagesTest {
             "InstrumentDefinition.description",
             "ClearedInstrumentDefinition.description",
             "NewAlert.note",
+            "CalendarZoneRequest.zone",
             "MmpRequest.mmpGroup",
             "MmpGroupRequest.mmpGroup",
             "MmpResetRequest.mmpGroup",

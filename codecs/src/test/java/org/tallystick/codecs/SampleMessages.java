@@ -146,6 +146,7 @@ final class SampleMessages {
                         "accountId=3 instrumentId=3 quantityLimit=50 netLimit=2.5 windowMs=1000 freezeMs=200"),
                 command("MmpGroupRequest", "accountId=3 instrumentId=3 mmpGroup=metals"),
                 command("MmpResetRequest", "accountId=3 mmpGroup=metals"),
+                command("CalendarZoneRequest", "calendar=XETR zone=Europe/Berlin"),
                 command("FrameJoiningRequest", "joining=off"),
                 command("AmendRequest", "instrumentId=3 tickSize=5 lotSize=2 takerFeePpm=100 description=Gold"),
                 command("RenameRequest", "instrumentId=3 newSymbol=XAU"),

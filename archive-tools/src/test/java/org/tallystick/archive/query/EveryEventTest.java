@@ -100,6 +100,9 @@ final class EveryEventTest {
         ClearedDay.reconciled(day);
         new FairDay(OrderTypesDay.countReports(day));
         new QuotingDay(day);
+        ScenarioClient zones = day.client(Scenario.OPERATOR, "zones");
+        OrderTypesDay.upgradeMembers(day, zones, 7);
+        zones.command("CalendarZoneRequest calendar=DAY zone=Pacific/Auckland");
         VerifyingKey key = new VerifyingKey("b".repeat(64));
         ScenarioClient admin = day.client(Scenario.OPERATOR, "keys", new VerifyingKey("a".repeat(64)), true);
         admin.registerKey("ALICE", "desk", key, Set.of(KeyRole.VIEW));

@@ -165,6 +165,7 @@ final class LostReport {
                     "PriceGuardSet",
                     "LiquidationBudgetSet",
                     "CalendarSet",
+                    "CalendarZoneSet",
                     "ScheduleSet",
                     "SelfTradeDefaultSet",
                     "SharesSet",

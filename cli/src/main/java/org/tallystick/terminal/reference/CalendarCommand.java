@@ -21,6 +21,7 @@ import org.tallystick.client.order.Listing;
 import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.EngineTime;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.CalendarRequestEncoder;
 import org.tallystick.codecs.entry.ListedStepDecoder;
 import org.tallystick.codecs.schema.DataDictionary;
@@ -245,6 +246,10 @@ public final class CalendarCommand extends CommandGroup {
                 lead = "The calendar " + name + " is loaded only until "
                         + ProtectionView.time(
                                 message.steps().get(message.steps().size() - 1).timeNs()) + ".";
+            }
+            if (new Rules(desk().rulesVersion()).has(Rules.Feature.CALENDAR_ZONES)) {
+                new OperatorRequest(calendar.zoneCommand(name))
+                        .send(desk(), "The calendar " + name + " is loaded, but its time zone is not.");
             }
             joining.forEach(each -> OverrideCommands.Schedule.follow(
                     desk(), each, name, "The calendar is loaded, but " + each.symbol() + " does not follow it."));

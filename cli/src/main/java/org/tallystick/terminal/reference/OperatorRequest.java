@@ -56,6 +56,10 @@ public final class OperatorRequest {
         command = new OperatorCommand(definition);
     }
 
+    OperatorRequest(OperatorCommand command) {
+        this.command = command;
+    }
+
     public OperatorRequest(String message) {
         this(DataDictionary.operatorCommand(message));
     }

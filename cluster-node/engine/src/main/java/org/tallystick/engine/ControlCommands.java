@@ -12,6 +12,7 @@ import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.entry.AuctionEndRequestDecoder;
 import org.tallystick.codecs.entry.BlockRequestDecoder;
 import org.tallystick.codecs.entry.CalendarRequestDecoder;
+import org.tallystick.codecs.entry.CalendarZoneRequestDecoder;
 import org.tallystick.codecs.entry.CommandHeaderDecoder;
 import org.tallystick.codecs.entry.HaltRequestDecoder;
 import org.tallystick.codecs.entry.KillRequestDecoder;
@@ -75,6 +76,7 @@ final class ControlCommands {
         Problem problem = switch (templateId) {
             case MassCancelRequestDecoder.TEMPLATE_ID -> massCancel(wrap(massCancel));
             case CalendarRequestDecoder.TEMPLATE_ID -> isOperator() ? setCalendar() : NOT_AUTHORIZED;
+            case CalendarZoneRequestDecoder.TEMPLATE_ID -> isOperator() ? setZone() : NOT_AUTHORIZED;
             case SharesRequestDecoder.TEMPLATE_ID -> isOperator() ? setQuotas() : NOT_AUTHORIZED;
             case LimitRequestDecoder.TEMPLATE_ID,
                     BlockRequestDecoder.TEMPLATE_ID,
@@ -99,6 +101,7 @@ final class ControlCommands {
         return switch (templateId) {
             case MassCancelRequestDecoder.TEMPLATE_ID,
                     CalendarRequestDecoder.TEMPLATE_ID,
+                    CalendarZoneRequestDecoder.TEMPLATE_ID,
                     SharesRequestDecoder.TEMPLATE_ID -> EventSink.NO_ENTITY;
             default -> buffer.getInt(body + CommandHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
         };
@@ -178,6 +181,11 @@ final class ControlCommands {
             steps.add(new Step(step.stepTime(), step.randomEndSeconds(), step.phase()));
         }
         return exchange.calendars().replace(message.calendar(), message.fromTime(), steps);
+    }
+
+    private Problem setZone() {
+        CalendarZoneRequestDecoder message = wrap(new CalendarZoneRequestDecoder());
+        return exchange.calendars().setZone(message.calendar(), message.zone());
     }
 
     private Problem setQuotas() {

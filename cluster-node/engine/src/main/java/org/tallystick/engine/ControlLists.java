@@ -12,6 +12,7 @@ import org.tallystick.codecs.entry.ListedFreezeEncoder;
 import org.tallystick.codecs.entry.ListedLimitEncoder;
 import org.tallystick.codecs.entry.ListedProtectionEncoder;
 import org.tallystick.codecs.entry.ListedStepEncoder;
+import org.tallystick.codecs.entry.ListedZoneEncoder;
 import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.engine.event.ReportEncoder;
@@ -154,6 +155,14 @@ final class ControlLists {
     /** The instrument may be null. */
     boolean listSteps(Instrument instrument) {
         if (instrument != null && instrument.calendar() != null) {
+            String zone = instrument.calendar().zone();
+            if (page.place() == 0
+                    && !zone.isEmpty()
+                    && !page.offer(reports.wrap(new ListedZoneEncoder())
+                            .instrumentId(instrument.id())
+                            .zone(zone))) {
+                return false;
+            }
             Schedule schedule = instrument.schedule();
             List<Step> steps = instrument.calendar().steps();
             int first = TradingCalendar.countUpTo(steps, Math.max(schedule.doneNs, page.place() - 1));

@@ -180,6 +180,31 @@ class ScheduleTest {
     }
 
     @Test
+    void shouldListACalendarsZoneOnceAndDropItWithTheSteps() {
+        List<Step> steps = IntStream.range(0, 60)
+                .mapToObj(hour -> at(hour, hour % 2 == 0 ? CLOSED : CONTINUOUS))
+                .toList();
+        log.rulesVersion = 7;
+        log.open().calendar(CALENDAR, ABSENT, steps);
+        follow(INSTRUMENT);
+        log.command("CalendarZoneRequest", "calendar", CALENDAR, "zone", "Pacific/Auckland");
+        log.calendar(CALENDAR, ABSENT, steps);
+        assertEquals(List.of("Pacific/Auckland"), listedZones());
+
+        log.calendar(CALENDAR, ABSENT, List.of());
+        log.command("CalendarZoneRequest", "calendar", CALENDAR, "zone", "UTC");
+        assertEquals(List.of("UNKNOWN_CALENDAR"), values(scenario.fullEvents(), "CommandRejected", "reason"));
+        log.calendar(CALENDAR, ABSENT, steps);
+        assertEquals(List.of(), listedZones());
+        scenario.assertSameFromAnySnapshot();
+    }
+
+    private List<String> listedZones() {
+        scenario.skip();
+        return values(ListedPages.all(scenario, ListKind.SCHEDULE, 1), "ListedZone", "zone");
+    }
+
+    @Test
     void shouldForgetPastStepsSoThatRenewingCostsTheSameForEver() {
         open(List.of(at(0, CONTINUOUS)));
         for (int hour = 1; hour <= 100; hour++) {

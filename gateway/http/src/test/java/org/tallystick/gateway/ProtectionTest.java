@@ -300,8 +300,8 @@ final class ProtectionTest {
                         .get("expireTime")
                         .asText()));
         assertEquals(
-                "400 BAD_VALUE expireTime",
-                trader.post(make, order.formatted("2200-01-01")).error());
+                Instant.parse("2200-01-02T00:00:00Z"),
+                Instant.parse(trader.post(make, order.formatted("2200-01-01")).text("expireTime")));
     }
 
     @Test

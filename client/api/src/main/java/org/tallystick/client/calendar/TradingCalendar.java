@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.CallPhases;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.TradingPhase;
 
 /**
@@ -29,6 +30,7 @@ import org.tallystick.codecs.types.TradingPhase;
  * for (CalendarMessage message : calendar.messages(Instant.now())) {
  *     client.request(() -> message.send(session));
  * }
+ * client.request(() -> session.command(calendar.zoneCommand(calendar.name())));
  * }</pre>
  */
 public final class TradingCalendar {
@@ -119,6 +121,16 @@ public final class TradingCalendar {
      */
     public List<CalendarMessage> messages(Instant now) {
         return CalendarMessage.of(name, now, steps(now));
+    }
+
+    /**
+     * {@return the command that states the calendar's time zone, which expiry dates need} Send it after the
+     * {@link #messages}. It needs version 7 of the rules.
+     *
+     * @param loadedName the name under which the calendar was loaded
+     */
+    public OperatorCommand zoneCommand(String loadedName) {
+        return OperatorCommand.of("CalendarZoneRequest").set("calendar", loadedName).set("zone", file.zone.getId());
     }
 
     /**

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -13,12 +14,14 @@ import java.util.TreeMap;
 import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.events.CalendarSetDecoder;
+import org.tallystick.codecs.events.CalendarZoneSetDecoder;
 import org.tallystick.codecs.types.TradingPhase;
 
 /** The exchange's trading calendars, each with the scheduled phase changes (steps) that are still relevant. */
 @InternalApi
 public final class KeptCalendars {
     private final NavigableMap<String, NavigableMap<Long, ScheduledStep>> byName = new TreeMap<>();
+    private final Map<String, String> zones = new HashMap<>();
 
     private KeptCalendars() {}
 
@@ -46,7 +49,21 @@ public final class KeptCalendars {
                 .clear();
         if (steps.isEmpty()) {
             byName.remove(event.calendar());
+            zones.remove(event.calendar());
         }
+    }
+
+    void onZoneSet(CalendarZoneSetDecoder event) {
+        zones.put(event.calendar(), event.zone());
+    }
+
+    /**
+     * {@return the name of a calendar's time zone; empty if the log has none}
+     *
+     * @param name one of {@link #names}
+     */
+    public String zone(String name) {
+        return zones.getOrDefault(name, "");
     }
 
     /** {@return a view of the calendars' names, in order} */
@@ -66,8 +83,10 @@ public final class KeptCalendars {
     void write(DataOutput out) throws IOException {
         out.writeInt(byName.size());
         for (Map.Entry<String, NavigableMap<Long, ScheduledStep>> calendar : byName.entrySet()) {
-            out.writeInt(calendar.getKey().length());
-            out.writeBytes(calendar.getKey());
+            // A name has no spaces, so a zone can follow it, and states that were saved without zones have the same format.
+            String title = (calendar.getKey() + " " + zone(calendar.getKey())).stripTrailing();
+            out.writeInt(title.length());
+            out.writeBytes(title);
             out.writeInt(calendar.getValue().size());
             for (ScheduledStep step : calendar.getValue().values()) {
                 out.writeLong(step.timeNs());
@@ -79,14 +98,16 @@ public final class KeptCalendars {
 
     void read(ByteBuffer in) {
         for (int calendars = in.getInt(); calendars > 0; calendars--) {
-            byte[] name = new byte[in.getInt()];
-            in.get(name);
+            byte[] title = new byte[in.getInt()];
+            in.get(title);
             NavigableMap<Long, ScheduledStep> steps = new TreeMap<>();
             for (int left = in.getInt(); left > 0; left--) {
                 ScheduledStep step = new ScheduledStep(in.getLong(), TradingPhase.get(in.getShort()), in.getInt());
                 steps.put(step.timeNs(), step);
             }
-            byName.put(new String(name, StandardCharsets.US_ASCII), steps);
+            String[] nameAndZone = new String(title, StandardCharsets.US_ASCII).split(" ", 2);
+            byName.put(nameAndZone[0], steps);
+            zones.put(nameAndZone[0], nameAndZone.length > 1 ? nameAndZone[1] : "");
         }
     }
 }

@@ -26,6 +26,7 @@ import org.tallystick.codecs.events.AlertTriggeredDecoder;
 import org.tallystick.codecs.events.AuctionIndicativeChangedDecoder;
 import org.tallystick.codecs.events.AuctionUncrossedDecoder;
 import org.tallystick.codecs.events.CalendarSetDecoder;
+import org.tallystick.codecs.events.CalendarZoneSetDecoder;
 import org.tallystick.codecs.events.CapacitySetDecoder;
 import org.tallystick.codecs.events.ClearingSetDecoder;
 import org.tallystick.codecs.events.ClockResetDecoder;
@@ -142,6 +143,8 @@ public final class KeptEvents {
             int length) {
         if (templateId == CalendarSetDecoder.TEMPLATE_ID) {
             calendars.onSet(new CalendarSetDecoder().wrapAndApplyHeader(buffer, offset, header), frame.engineTime());
+        } else if (templateId == CalendarZoneSetDecoder.TEMPLATE_ID) {
+            calendars.onZoneSet(new CalendarZoneSetDecoder().wrapAndApplyHeader(buffer, offset, header));
         }
         credentials.onBegin(frame);
         credentials.onEvent(seq, topic, templateId, buffer, offset, length);

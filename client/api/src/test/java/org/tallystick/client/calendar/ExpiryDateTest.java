@@ -10,12 +10,12 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.client.protection.ScheduledStep;
 
-/** An order that is good till a date ends with that date's local close, which is found without the zone. */
+/** An order that is good till a date ends with that date's local close. */
 final class ExpiryDateTest {
     private static final Instant NOW = Instant.parse("2027-01-05T14:00:00Z");
     private static final String DAYTIME = "10:00-17:00 continuous";
@@ -28,7 +28,8 @@ final class ExpiryDateTest {
     }
 
     private static LocalDateTime end(String zone, List<ScheduledStep> steps, LocalDate date) {
-        return LocalDateTime.ofInstant(Instant.EPOCH.plusNanos(ExpiryDate.endNs(date, steps)), ZoneId.of(zone));
+        long endNs = ExpiryDate.endNs(date, new ExpiryDate.Schedule(zone, steps));
+        return LocalDateTime.ofInstant(Instant.EPOCH.plusNanos(endNs), ZoneId.of(zone));
     }
 
     @ParameterizedTest
@@ -39,7 +40,9 @@ final class ExpiryDateTest {
             America/Chicago UTC | 17:00-15:15 continuous;15:15-15:30 halted;15:30-16:00 continuous | 16:00
             America/New_York Asia/Kolkata | 09:00-16:00 continuous;16:00-16:05 closing-auction random 30s | 16:05:31
             Asia/Shanghai Australia/Sydney | 09:30-11:30 continuous;11:30-13:00 closed;13:00-15:00 continuous | 15:00
-            America/Los_Angeles | 06:30-13:00 continuous | 13:00
+            America/Los_Angeles Pacific/Honolulu Pacific/Kiritimati | 10:00-17:00 continuous | 17:00
+            America/Chicago Australia/Sydney | 17:00-16:00 continuous | 16:00
+            Asia/Tokyo | 08:45-15:45 continuous;15:45-17:00 closed;17:00-06:00 continuous | 15:45
             """)
     void shouldEndWithTheLocalCloseOnEachDayOfAYear(String zones, String day, LocalTime close) {
         for (String zone : zones.split(" ")) {
@@ -62,26 +65,32 @@ final class ExpiryDateTest {
             assertEquals(LocalDateTime.of(2027, 1, 15, 12, 45), end(zone, steps, LocalDate.of(2027, 1, day)));
         }
         assertEquals(LocalDateTime.of(2027, 1, 21, 17, 0), end(zone, steps, LocalDate.of(2027, 1, 21)));
-        assertRejected("ends before", steps, LocalDate.of(2027, 1, 22));
-        assertRejected("no trading around", steps, LocalDate.of(2028, 1, 1));
-        assertRejected("does not trade again", steps, LocalDate.of(2027, 1, 4));
+        assertEquals(LocalDateTime.of(2027, 1, 23, 0, 0), end(zone, steps, LocalDate.of(2027, 1, 22)));
+        assertEquals(LocalDateTime.of(2028, 1, 2, 0, 0), end(zone, steps, LocalDate.of(2028, 1, 1)));
     }
 
-    @Test
-    void shouldRejectHoursThatSuitBothSidesOfTheDateLine() {
-        LocalDate date = LocalDate.of(2027, 1, 13);
-        for (String[] each : new String[][] {
-            {"America/Los_Angeles", DAYTIME},
-            {"Australia/Sydney", "17:10-16:30 continuous"},
-            {"Asia/Tokyo", "08:45-15:45 continuous;15:45-17:00 closed;17:00-06:00 continuous"}
-        }) {
-            assertRejected("do not show", steps(each[0], "", each[1]), date);
-        }
+    /** The steps begin on Tuesday, 5 January, at 08:00 in Chicago. Its clocks change on Sunday, 14 March. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Sun-Thu | 17:00-16:00 continuous                       | 2027-03-12 | 2027-03-12T16:00
+            Sun-Thu | 17:00-16:00 continuous                       | 2027-03-13 | 2027-03-12T16:00
+            Sun-Thu | 17:00-16:00 continuous                       | 2027-03-14 | 2027-03-15T00:00
+            Mon-Fri | 05:00-07:00 continuous                       | 2027-01-05 | 2027-01-06T00:00
+            Mon-Fri | 05:00-09:00 continuous                       | 2027-01-05 | 2027-01-05T09:00
+            Mon-Fri | 19:00-20:00 pre-open;20:00-04:00 continuous  | 2027-01-05 | 2027-01-06T00:00
+            """)
+    void shouldEndAtMidnightOnlyWithoutACloseToEndWith(
+            String weekdays, String day, LocalDate date, LocalDateTime expected) {
+        String zone = "America/Chicago";
+        assertEquals(expected, end(zone, steps(zone, "weekdays: " + weekdays, day), date));
     }
 
-    private static void assertRejected(String cause, List<ScheduledStep> steps, LocalDate date) {
-        String message = assertThrows(IllegalArgumentException.class, () -> ExpiryDate.endNs(date, steps))
+    @ParameterizedTest
+    @ValueSource(strings = {"", "Mars/Olympus"})
+    void shouldRejectACalendarWhoseZoneIsUnknown(String zone) {
+        List<ScheduledStep> steps = steps("UTC", "", DAYTIME);
+        String message = assertThrows(IllegalArgumentException.class, () -> end(zone, steps, LocalDate.of(2027, 1, 13)))
                 .getMessage();
-        assertTrue(message.contains(cause), message);
+        assertTrue(message.contains("loads that calendar again"), message);
     }
 }

@@ -12,6 +12,7 @@ import org.tallystick.codecs.entry.MassQuoteReportEncoder;
 import org.tallystick.codecs.entry.MmpReportEncoder;
 import org.tallystick.codecs.entry.TradeBustReportEncoder;
 import org.tallystick.codecs.events.CalendarSetEncoder;
+import org.tallystick.codecs.events.CalendarZoneSetEncoder;
 import org.tallystick.codecs.events.ClockResetEncoder;
 import org.tallystick.codecs.events.CurrentPriceSetEncoder;
 import org.tallystick.codecs.events.FrameJoiningSetEncoder;
@@ -229,6 +230,11 @@ abstract class ControlEventEncoder extends OrderEventEncoder {
                     .randomEndSeconds(step.randomEndSeconds())
                     .phase(step.phase());
         }
+    }
+
+    @Override
+    public void calendarZoneSet(String calendar, String zone) {
+        begin(Topic.INSTRUMENTS, new CalendarZoneSetEncoder()).calendar(calendar).zone(zone);
     }
 
     @Override

@@ -147,6 +147,20 @@ public final class Calendars {
         }
     }
 
+    /** States the time zone of a calendar that has steps. */
+    public Problem setZone(String name, String zone) {
+        if (!hasSteps(name)) {
+            return new Problem(RejectReason.UNKNOWN_CALENDAR, "calendar");
+        }
+        byName.get(name).zone(zone);
+        events.calendarZoneSet(name, zone);
+        return null;
+    }
+
+    private boolean hasSteps(String name) {
+        return byName.containsKey(name) && !byName.get(name).steps().isEmpty();
+    }
+
     /** Lets an instrument follow a calendar, or none where the name is empty. */
     public Problem follow(Instrument instrument, String name) {
         TradingCalendar calendar = byName.get(name);
@@ -207,6 +221,14 @@ public final class Calendars {
         TradingCalendar calendar = new TradingCalendar(name);
         calendar.steps(List.copyOf(steps));
         byName.put(name, calendar);
+    }
+
+    /** Restores the time zone of a calendar from a snapshot, after that calendar's steps. */
+    public void restoreZone(String name, String zone) {
+        if (!hasSteps(name) || zone.isEmpty()) {
+            throw new IllegalStateException("bad time zone of calendar " + name);
+        }
+        byName.get(name).zone(zone);
     }
 
     /** As a snapshot says, after the calendars: the schedule of an instrument, still without its calendar. */

@@ -41,6 +41,8 @@ public interface ControlEvents {
 
     default void calendarSet(String calendar, long fromTimeNs, List<Step> steps) {}
 
+    default void calendarZoneSet(String calendar, String zone) {}
+
     /** The name is empty where it follows no calendar. */
     default void scheduleSet(Instrument instrument, String calendar) {}
 

@@ -7,6 +7,7 @@ import org.tallystick.engine.request.Step;
 public final class TradingCalendar {
     private final String name;
     private List<Step> steps = List.of();
+    private String zone = "";
 
     TradingCalendar(String name) {
         this.name = name;
@@ -22,6 +23,18 @@ public final class TradingCalendar {
 
     void steps(List<Step> others) {
         steps = others;
+        if (others.isEmpty()) {
+            zone = "";
+        }
+    }
+
+    /** The name of the time zone, which only gateways interpret. Empty if none was stated since the calendar got steps. */
+    public String zone() {
+        return zone;
+    }
+
+    void zone(String other) {
+        zone = other;
     }
 
     /** Number of the steps at or before a time. */

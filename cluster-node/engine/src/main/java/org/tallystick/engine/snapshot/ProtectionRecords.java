@@ -9,6 +9,8 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.snapshot.CalendarChunkDecoder;
 import org.tallystick.codecs.snapshot.CalendarChunkEncoder;
+import org.tallystick.codecs.snapshot.CalendarZoneRecordDecoder;
+import org.tallystick.codecs.snapshot.CalendarZoneRecordEncoder;
 import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
 import org.tallystick.codecs.snapshot.MessageHeaderEncoder;
 import org.tallystick.codecs.snapshot.ProtectionRecordDecoder;
@@ -69,6 +71,14 @@ final class ProtectionRecords implements SnapshotPart {
             SnapshotParts.emit(record, sink);
             first += STEPS_PER_CHUNK;
         } while (first < of.steps().size());
+        if (!of.zone().isEmpty()) {
+            SnapshotParts.emit(
+                    new CalendarZoneRecordEncoder()
+                            .wrapAndApplyHeader(buffer, 0, header)
+                            .calendar(of.name())
+                            .zone(of.zone()),
+                    sink);
+        }
     }
 
     private void write(Instrument instrument, PriceProtection protection, SnapshotSink sink) {
@@ -110,6 +120,8 @@ final class ProtectionRecords implements SnapshotPart {
         switch (templateId) {
             case CalendarChunkDecoder.TEMPLATE_ID ->
                 read(new CalendarChunkDecoder().wrapAndApplyHeader(from, offset, new MessageHeaderDecoder()));
+            case CalendarZoneRecordDecoder.TEMPLATE_ID ->
+                read(new CalendarZoneRecordDecoder().wrapAndApplyHeader(from, offset, new MessageHeaderDecoder()));
             case ProtectionRecordDecoder.TEMPLATE_ID ->
                 read(new ProtectionRecordDecoder().wrapAndApplyHeader(from, offset, new MessageHeaderDecoder()));
             case ScheduleRecordDecoder.TEMPLATE_ID ->
@@ -129,6 +141,11 @@ final class ProtectionRecords implements SnapshotPart {
         for (CalendarChunkDecoder.StepsDecoder step : record.steps()) {
             steps.add(new Step(step.stepTime(), step.randomEndSeconds(), step.phase()));
         }
+    }
+
+    private void read(CalendarZoneRecordDecoder record) {
+        finish();
+        exchange.calendars().restoreZone(record.calendar(), record.zone());
     }
 
     /** Completes the calendar that was read last. */

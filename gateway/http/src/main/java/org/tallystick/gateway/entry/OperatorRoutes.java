@@ -15,6 +15,7 @@ import org.tallystick.client.calendar.CalendarException;
 import org.tallystick.client.calendar.CalendarMessage;
 import org.tallystick.client.calendar.TradingCalendar;
 import org.tallystick.client.protection.ScheduledStep;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.AmendRequestEncoder;
 import org.tallystick.codecs.entry.CalendarRequestEncoder;
 import org.tallystick.codecs.entry.DelistRequestEncoder;
@@ -146,9 +147,11 @@ record OperatorRoutes(OrderRequests requests, RequestTurns turns) {
         Fields fields = Fields.of(call);
         fields.require("text");
         String name = fields.ascii("calendar", CalendarRequestEncoder.calendarLength());
-        List<CalendarMessage> messages = messagesOf(name, fields.means("text", fields.text("text")));
+        CalendarLoad load = loadOf(name, fields.means("text", fields.text("text")));
+        List<CalendarMessage> messages = load.messages();
+        int parts = messages.size() + (requests.rules().has(Rules.Feature.CALENDAR_ZONES) ? 1 : 0);
         CompletableFuture<Void> sent = CompletableFuture.completedFuture(null);
-        for (int i = 0; i < messages.size(); i++) {
+        for (int i = 0; i < parts; i++) {
             int part = i;
             sent = sent.thenComposeAsync(
                             before -> requests.send(
@@ -157,7 +160,7 @@ record OperatorRoutes(OrderRequests requests, RequestTurns turns) {
                                     "requestID",
                                     part,
                                     PendingCommand.Kind.OPERATOR,
-                                    messages.get(part)::send),
+                                    session -> part < messages.size() ? messages.get(part).send(session) : session.command(load.zone())),
                             call.executor())
                     .thenAccept(receipt -> {
                         if (receipt.reason() != RejectReason.NONE) {
@@ -182,11 +185,14 @@ record OperatorRoutes(OrderRequests requests, RequestTurns turns) {
         return messages.stream().flatMap(message -> message.steps().stream()).toList();
     }
 
-    private List<CalendarMessage> messagesOf(String name, String text) {
+    private record CalendarLoad(List<CalendarMessage> messages, OperatorCommand zone) {}
+
+    private CalendarLoad loadOf(String name, String text) {
         Instant now = Instant.EPOCH.plusNanos(requests.market().timeNs());
         try {
             TradingCalendar calendar = TradingCalendar.parse(Objects.requireNonNullElse(name, ""), text);
-            return CalendarMessage.of(Objects.requireNonNullElse(name, calendar.name()), now, calendar.steps(now));
+            String loadedName = Objects.requireNonNullElse(name, calendar.name());
+            return new CalendarLoad(CalendarMessage.of(loadedName, now, calendar.steps(now)), calendar.zoneCommand(loadedName));
         } catch (CalendarException e) {
             ApiException refusal = new ApiException(
                     400,

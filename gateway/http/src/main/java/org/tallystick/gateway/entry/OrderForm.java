@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.calendar.ExpiryDate;
 import org.tallystick.client.order.OrderBuilder;
-import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.FieldDefinition;
@@ -88,10 +87,13 @@ final class OrderForm {
         if (terms.get(EXPIRE_TIME) == ABSENT || !ApiText.isDate(source.text(EXPIRE_TIME))) {
             return;
         }
-        List<ScheduledStep> steps = market.stepsAhead(asset);
+        ExpiryDate.Schedule schedule = market.schedule(asset);
+        if (ExpiryDate.Schedule.NONE.equals(schedule)) {
+            return;
+        }
         LocalDate date = LocalDate.ofEpochDay(TimeUnit.NANOSECONDS.toDays(terms.get(EXPIRE_TIME)));
         try {
-            terms.put(EXPIRE_TIME, steps.isEmpty() ? terms.get(EXPIRE_TIME) : ExpiryDate.endNs(date, steps));
+            terms.put(EXPIRE_TIME, ExpiryDate.endNs(date, schedule));
         } catch (IllegalArgumentException e) {
             ApiException refusal = source.refusal("BAD_VALUE", EXPIRE_TIME, "needs a time of day: " + e.getMessage());
             refusal.addSuppressed(e);

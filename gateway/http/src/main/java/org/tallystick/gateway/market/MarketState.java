@@ -22,13 +22,13 @@ import org.tallystick.archive.table.ExportColumn.Id;
 import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
+import org.tallystick.client.calendar.ExpiryDate;
 import org.tallystick.client.clearing.LedgerReplica;
 import org.tallystick.client.market.KeptCalendars;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.protection.Owner;
 import org.tallystick.client.protection.Protection;
-import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.internal.Doorbell;
@@ -335,16 +335,16 @@ public final class MarketState {
         return model.listed(asset).isCall();
     }
 
-    /** {@return the upcoming steps of an asset's calendar; none without a calendar} */
-    public synchronized List<ScheduledStep> stepsAhead(Asset asset) {
+    /** {@return the time zone and upcoming steps of an asset's calendar} */
+    public synchronized ExpiryDate.Schedule schedule(Asset asset) {
         var protection = model.listed(asset).protection.state();
         KeptCalendars calendars = model.calendars.kept;
         return protection == null || !calendars.names().contains(protection.calendar())
-                ? List.of()
-                : List.copyOf(calendars
+                ? ExpiryDate.Schedule.NONE
+                : new ExpiryDate.Schedule(calendars.zone(protection.calendar()), List.copyOf(calendars
                         .steps(protection.calendar())
                         .tailMap(model.timeNs, false)
-                        .values());
+                        .values()));
     }
 
     /** {@return where the marks of an asset lie, or only those with funding} */

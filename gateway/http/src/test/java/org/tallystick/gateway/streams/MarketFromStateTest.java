@@ -56,6 +56,7 @@ import org.tallystick.testing.Seeded;
 final class MarketFromStateTest {
     private static final int WINDOW = 300;
     private static final String ELM = "ELM";
+    private static final String ZONE = "Pacific/Honolulu";
     private static final String TRADES = "/assets/ELM/data/trades";
     private static final String KEPT_FROM = "keptFrom";
     private static final String ERROR = "code field";
@@ -80,6 +81,7 @@ final class MarketFromStateTest {
                 "day",
                 0,
                 List.of(new ScheduledStep(EngineTime.parse("2200-01-01T00:00:00Z"), TradingPhase.CONTINUOUS, 0)));
+        day.session.command(OperatorCommand.of("CalendarZoneRequest").set("calendar", "day").set("zone", ZONE));
         return day;
     }
 
@@ -111,6 +113,23 @@ final class MarketFromStateTest {
             }
         }
         assertEquals(List.of(), log);
+    }
+
+    @Test
+    void shouldKeepTheZoneOfACalendarInSavedStates() throws Exception {
+        EngineDay day = busyDay();
+        day.session.command(OperatorCommand.of("ScheduleRequest").set("instrumentId", 1).set("calendar", "day"));
+        day.run(20);
+        SavedMarket file = new SavedMarket(folder, log::add);
+        try (StreamServer steady = new StreamServer(day, WINDOW, SocketLimits.DEFAULT)) {
+            file.save(steady.market);
+            try (StreamServer restarted = new StreamServer(day, file.load(WINDOW), SocketLimits.DEFAULT);
+                    StreamServer late = new StreamServer(day, fromFeed(day), SocketLimits.DEFAULT)) {
+                for (StreamServer each : List.of(steady, restarted, late)) {
+                    assertEquals(ZONE, each.market.schedule(each.market.asset(1)).zone());
+                }
+            }
+        }
     }
 
     @Test

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import org.tallystick.client.calendar.ExpiryDate;
-import org.tallystick.client.protection.ScheduledStep;
+import org.tallystick.client.calendar.ExpiryDate.Schedule;
 import org.tallystick.codecs.types.RejectReason;
 import quickfix.FieldMap;
 import quickfix.Message;
@@ -15,19 +15,19 @@ import quickfix.field.NoOrders;
 
 /** Turns the ExpireDate(432) of a request's orders into expiry times, by the calendar of their instrument. */
 public final class ExpiryDates {
-    private final CompletableFuture<List<ScheduledStep>> steps;
+    private final CompletableFuture<Schedule> schedule;
 
-    /** Begins to read the instrument's steps up to a date, if an order of the request needs them. */
+    /** Begins to read the instrument's schedule up to a date, if an order of the request needs it. */
     public ExpiryDates(
             Message request,
             ListedReference reference,
-            BiFunction<Integer, LocalDate, CompletableFuture<List<ScheduledStep>>> reader) {
+            BiFunction<Integer, LocalDate, CompletableFuture<Schedule>> reader) {
         List<FieldMap> dated = new ArrayList<>(request.getGroups(NoOrders.FIELD));
         dated.add(request);
         dated.removeIf(order -> !decides(order));
         int instrumentId = dated.isEmpty() ? 0 : reference.lastIdOf(FixFields.get(dated.get(0), FixFields.SYMBOL, ""));
-        steps = instrumentId == 0
-                ? CompletableFuture.completedFuture(List.of())
+        schedule = instrumentId == 0
+                ? CompletableFuture.completedFuture(Schedule.NONE)
                 : reader.apply(
                         instrumentId,
                         dated.stream()
@@ -37,7 +37,7 @@ public final class ExpiryDates {
     }
 
     public boolean isReady() {
-        return steps.isDone();
+        return schedule.isDone();
     }
 
     /** Whether an order has a date in place of an expiry time. A replace need not repeat TimeInForce(59). */
@@ -56,11 +56,11 @@ public final class ExpiryDates {
     @SuppressWarnings("PMD.PreserveStackTrace")
     long endNs(FieldMap order) {
         long endInUtcNs = FixValues.endOfDay(dateOf(order));
-        if (steps.isCompletedExceptionally()) {
+        if (schedule.isCompletedExceptionally()) {
             throw new RefusedRequestException(RejectReason.WORK_PENDING, "the calendar could not be read; ask again");
         }
         try {
-            return steps.join().isEmpty() ? endInUtcNs : ExpiryDate.endNs(dateOf(order), steps.join());
+            return Schedule.NONE.equals(schedule.join()) ? endInUtcNs : ExpiryDate.endNs(dateOf(order), schedule.join());
         } catch (IllegalArgumentException e) {
             throw new RefusedRequestException(
                     RejectReason.BAD_VALUE, "ExpireDate(432): " + e.getMessage() + "; send ExpireTime(126)");

@@ -26,6 +26,7 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedDirectoryDecoder;
 import org.tallystick.codecs.entry.ListedStepDecoder;
+import org.tallystick.codecs.entry.ListedZoneDecoder;
 import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
@@ -46,7 +47,7 @@ public final class ExchangeLists {
     private final SharedReading instrumentReading = new SharedReading(this::readInstruments);
     private final ExchangeConnection connection;
     private final SessionConfig own;
-    private final Map<StepsKey, CompletableFuture<List<ScheduledStep>>> recentSteps = new HashMap<>();
+    private final Map<StepsKey, CompletableFuture<ExpiryDate.Schedule>> recentSteps = new HashMap<>();
     private long stepsForgottenNs;
     private RequestClient client;
     private boolean areTokensInDoubt;
@@ -162,16 +163,20 @@ public final class ExchangeLists {
         });
     }
 
-    /** The upcoming steps of an instrument, as far as an expiry date needs them. The orders of one second share a reading. */
-    public CompletableFuture<List<ScheduledStep>> readSteps(int instrumentId, LocalDate date) {
+    /** The time zone and upcoming steps of an instrument, as far as an expiry date needs them. The orders of one second share a reading. */
+    public CompletableFuture<ExpiryDate.Schedule> readSteps(int instrumentId, LocalDate date) {
         return recentSteps.computeIfAbsent(new StepsKey(instrumentId, date), key -> {
             List<ScheduledStep> steps = new ArrayList<>();
+            StringBuilder zone = new StringBuilder();
             return ListReader.of(client)
                     .pages(
                             client.session().listing().begin(ListKind.SCHEDULE).instrument(instrumentId),
-                            page -> page.all(ListedStepDecoder::new).forEach(each -> steps.add(ScheduledStep.of(each))),
+                            page -> {
+                                page.all(ListedZoneDecoder::new).forEach(each -> zone.append(each.zone()));
+                                page.all(ListedStepDecoder::new).forEach(each -> steps.add(ScheduledStep.of(each)));
+                            },
                             () -> !steps.isEmpty() && ExpiryDate.isCoveredBy(date, steps.get(steps.size() - 1)))
-                    .thenApply(done -> steps);
+                    .thenApply(done -> new ExpiryDate.Schedule(zone.toString(), steps));
         });
     }
 

@@ -258,9 +258,11 @@ class FirmDialogsTest extends FixDialogs {
                 .format(date.atTime(17, 0).atZone(zone).withZoneSameInstant(ZoneOffset.UTC));
         String dated = order + DateTimeFormatter.BASIC_ISO_DATE.format(date);
 
+        firm.order("11=early" + order + "21000101").expect("150=8|58=BAD_VALUE: ExpireDate(432): the time zone*");
+        asOperator(client -> client.request(() -> client.session().command(calendar.zoneCommand("auckland"))));
         firm.order("11=date" + dated).expect("150=0|126=" + close);
         firm.replace("11=same|41=date" + dated).expect("150=5");
-        firm.order("11=late" + order + "22000101").expect("150=8|58=BAD_VALUE: ExpireDate(432): the instrument's*");
+        firm.order("11=late" + order + "22000101").expect("150=0|126=22000101-11:00:00.000");
     }
 
     @Test
