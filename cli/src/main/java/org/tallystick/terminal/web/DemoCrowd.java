@@ -218,7 +218,9 @@ final class DemoCrowd implements SessionListener, AutoCloseable {
     private void follow(Stock stock, DemoCalendar calendar) {
         calendars.add(calendar);
         extend(calendar);
-        command(OperatorCommand.of("CalendarZoneRequest").set("calendar", calendar.name).set("zone", "UTC"));
+        command(OperatorCommand.of("CalendarZoneRequest")
+                .set("calendar", calendar.name)
+                .set("zone", "UTC"));
         command(OperatorCommand.of("ScheduleRequest")
                 .set("instrumentId", stock.id)
                 .set("calendar", calendar.name));

@@ -65,7 +65,10 @@ public final class MarketOperator extends Generators {
             Live.instruments(turn.shard).forEach(each -> turn.operate(each.id(), tradeId));
         });
         add("CalendarRequest", WEEKLY, MarketOperator::loadCalendar);
-        add("CalendarZoneRequest", WEEKLY, turn -> turn.operate(calendar(turn), turn.dice.oneIn(2) ? "UTC" : "Pacific/Auckland"));
+        add(
+                "CalendarZoneRequest",
+                WEEKLY,
+                turn -> turn.operate(calendar(turn), turn.dice.oneIn(2) ? "UTC" : "Pacific/Auckland"));
         add("ScheduleRequest", WEEKLY, turn -> turn.operate(turn.id(), turn.dice.oneIn(4) ? null : calendar(turn)));
         add("StepRequest", WEEKLY, turn -> {
             turn.in(each -> each.calendar() != null);

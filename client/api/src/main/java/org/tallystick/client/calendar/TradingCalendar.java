@@ -130,7 +130,9 @@ public final class TradingCalendar {
      * @param loadedName the name under which the calendar was loaded
      */
     public OperatorCommand zoneCommand(String loadedName) {
-        return OperatorCommand.of("CalendarZoneRequest").set("calendar", loadedName).set("zone", file.zone.getId());
+        return OperatorCommand.of("CalendarZoneRequest")
+                .set("calendar", loadedName)
+                .set("zone", file.zone.getId());
     }
 
     /**

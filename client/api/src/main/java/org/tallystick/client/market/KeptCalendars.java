@@ -83,7 +83,8 @@ public final class KeptCalendars {
     void write(DataOutput out) throws IOException {
         out.writeInt(byName.size());
         for (Map.Entry<String, NavigableMap<Long, ScheduledStep>> calendar : byName.entrySet()) {
-            // A name has no spaces, so a zone can follow it, and states that were saved without zones have the same format.
+            // A name has no spaces, so a zone can follow it, and states that were saved without zones have the same
+            // format.
             String title = (calendar.getKey() + " " + zone(calendar.getKey())).stripTrailing();
             out.writeInt(title.length());
             out.writeBytes(title);

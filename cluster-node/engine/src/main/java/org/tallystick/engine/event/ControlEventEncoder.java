@@ -234,7 +234,9 @@ abstract class ControlEventEncoder extends OrderEventEncoder {
 
     @Override
     public void calendarZoneSet(String calendar, String zone) {
-        begin(Topic.INSTRUMENTS, new CalendarZoneSetEncoder()).calendar(calendar).zone(zone);
+        begin(Topic.INSTRUMENTS, new CalendarZoneSetEncoder())
+                .calendar(calendar)
+                .zone(zone);
     }
 
     @Override

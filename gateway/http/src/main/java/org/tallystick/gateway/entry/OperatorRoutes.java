@@ -160,7 +160,9 @@ record OperatorRoutes(OrderRequests requests, RequestTurns turns) {
                                     "requestID",
                                     part,
                                     PendingCommand.Kind.OPERATOR,
-                                    session -> part < messages.size() ? messages.get(part).send(session) : session.command(load.zone())),
+                                    session -> part < messages.size()
+                                            ? messages.get(part).send(session)
+                                            : session.command(load.zone())),
                             call.executor())
                     .thenAccept(receipt -> {
                         if (receipt.reason() != RejectReason.NONE) {
@@ -192,7 +194,8 @@ record OperatorRoutes(OrderRequests requests, RequestTurns turns) {
         try {
             TradingCalendar calendar = TradingCalendar.parse(Objects.requireNonNullElse(name, ""), text);
             String loadedName = Objects.requireNonNullElse(name, calendar.name());
-            return new CalendarLoad(CalendarMessage.of(loadedName, now, calendar.steps(now)), calendar.zoneCommand(loadedName));
+            return new CalendarLoad(
+                    CalendarMessage.of(loadedName, now, calendar.steps(now)), calendar.zoneCommand(loadedName));
         } catch (CalendarException e) {
             ApiException refusal = new ApiException(
                     400,

@@ -341,10 +341,12 @@ public final class MarketState {
         KeptCalendars calendars = model.calendars.kept;
         return protection == null || !calendars.names().contains(protection.calendar())
                 ? ExpiryDate.Schedule.NONE
-                : new ExpiryDate.Schedule(calendars.zone(protection.calendar()), List.copyOf(calendars
-                        .steps(protection.calendar())
-                        .tailMap(model.timeNs, false)
-                        .values()));
+                : new ExpiryDate.Schedule(
+                        calendars.zone(protection.calendar()),
+                        List.copyOf(calendars
+                                .steps(protection.calendar())
+                                .tailMap(model.timeNs, false)
+                                .values()));
     }
 
     /** {@return where the marks of an asset lie, or only those with funding} */

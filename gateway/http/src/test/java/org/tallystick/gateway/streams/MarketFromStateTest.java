@@ -81,7 +81,8 @@ final class MarketFromStateTest {
                 "day",
                 0,
                 List.of(new ScheduledStep(EngineTime.parse("2200-01-01T00:00:00Z"), TradingPhase.CONTINUOUS, 0)));
-        day.session.command(OperatorCommand.of("CalendarZoneRequest").set("calendar", "day").set("zone", ZONE));
+        day.session.command(
+                OperatorCommand.of("CalendarZoneRequest").set("calendar", "day").set("zone", ZONE));
         return day;
     }
 
@@ -118,7 +119,8 @@ final class MarketFromStateTest {
     @Test
     void shouldKeepTheZoneOfACalendarInSavedStates() throws Exception {
         EngineDay day = busyDay();
-        day.session.command(OperatorCommand.of("ScheduleRequest").set("instrumentId", 1).set("calendar", "day"));
+        day.session.command(
+                OperatorCommand.of("ScheduleRequest").set("instrumentId", 1).set("calendar", "day"));
         day.run(20);
         SavedMarket file = new SavedMarket(folder, log::add);
         try (StreamServer steady = new StreamServer(day, WINDOW, SocketLimits.DEFAULT)) {
@@ -126,7 +128,8 @@ final class MarketFromStateTest {
             try (StreamServer restarted = new StreamServer(day, file.load(WINDOW), SocketLimits.DEFAULT);
                     StreamServer late = new StreamServer(day, fromFeed(day), SocketLimits.DEFAULT)) {
                 for (StreamServer each : List.of(steady, restarted, late)) {
-                    assertEquals(ZONE, each.market.schedule(each.market.asset(1)).zone());
+                    assertEquals(
+                            ZONE, each.market.schedule(each.market.asset(1)).zone());
                 }
             }
         }

@@ -60,7 +60,9 @@ public final class ExpiryDates {
             throw new RefusedRequestException(RejectReason.WORK_PENDING, "the calendar could not be read; ask again");
         }
         try {
-            return Schedule.NONE.equals(schedule.join()) ? endInUtcNs : ExpiryDate.endNs(dateOf(order), schedule.join());
+            return Schedule.NONE.equals(schedule.join())
+                    ? endInUtcNs
+                    : ExpiryDate.endNs(dateOf(order), schedule.join());
         } catch (IllegalArgumentException e) {
             throw new RefusedRequestException(
                     RejectReason.BAD_VALUE, "ExpireDate(432): " + e.getMessage() + "; send ExpireTime(126)");
