@@ -93,7 +93,8 @@ class ExplainGoldenTest {
                         .replaceFirst("(?s)^.*?\\n(?=RESTORED)", ""));
         TEXTS.put("fair clearing", differing(new FairDay(ClockMode.LOG).node, "DEBT cat REPAID.*"));
         TEXTS.put(
-                "band edges", differing(new EdgeDay().node, "UNCROSSED.*").replaceFirst("(?s)^.*?\\n(?=UPGRADED)", ""));
+                "band edges",
+                differing(new EdgeDay().withCalendar(), "UNCROSSED.*").replaceFirst("(?s)^.*?\\n(?=UPGRADED)", ""));
         TEXTS.put("quoting", differing(new QuotingDay(ClockMode.LOG).node, "TRIGGERED .* stop=11.*"));
         TEXTS.put("venue changes", differing(new ChangingDay(ClockMode.LOG).node, "DELISTED.*|.*HAS_FUNDS.*"));
         Scenario day = new OrderTypesDay(ClockMode.LOG).node;

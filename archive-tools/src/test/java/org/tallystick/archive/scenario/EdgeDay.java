@@ -2,6 +2,7 @@ package org.tallystick.archive.scenario;
 
 import java.util.List;
 import org.tallystick.client.order.OrderBuilder;
+import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.ClockMode;
@@ -46,6 +47,13 @@ public final class EdgeDay {
         bands();
         auction();
         lock();
+    }
+
+    /** Adds a calendar and its time zone, which no instrument follows. */
+    public Scenario withCalendar() {
+        ops.calendar("DAY", ScenarioClient.ABSENT, List.of(new ScheduledStep(node.timeNs(), TradingPhase.CLOSED, 0)));
+        ops.command("CalendarZoneRequest calendar=DAY zone=Pacific/Auckland");
+        return node;
     }
 
     /** Abe's buy pays 0.3 for its first lot, rounded up, and nothing for the next two. Its rebates reach 1 with the fifth lot. */
