@@ -83,7 +83,7 @@ final class OrderTypeBugs {
     private static void addPegs(List<SeededBug> bugs) {
         bug(bugs, "peg chasing a peg").in("book/OrderBook.java", "orders.ordType(order) == OrdType.PEGGED", "false");
         bug(bugs, "middle rounded to the aggressive side")
-                .in("market/PegPrices.java", "return buy ? instrument.ticks", "return !buy ? instrument.ticks");
+                .in("market/PegPrices.java", "return buy ? low + half", "return !buy ? low + half");
         bug(bugs, "peg ignores its limit").in("market/PegPrices.java", "limit == ABSENT", "true");
         bug(bugs, "pegs stay in the book in a call phase")
                 .fromSeed(5)
