@@ -30,7 +30,8 @@ final class MakerBugs {
                 .in("market/DisconnectCancel.java", "isMarked(partner)", "false");
         bug(bugs, "an operator's price triggers stops")
                 .in(CORRECTIONS, "set(instrument, price, false)", "set(instrument, price, true)");
-        bug(bugs, "the bands stay around a busted price").in(CORRECTIONS, "recentre(instrument, onTick, isVoid);", "");
+        bug(bugs, "the bands stay around a busted price")
+                .in(CORRECTIONS, "recentre(instrument, instrument.definition().nearestPrice(busted), isVoid);", "");
         bug(bugs, "an IOC trailing stop restarts during the close")
                 .fromSeed(144)
                 .in(

@@ -1,5 +1,6 @@
 package org.tallystick.engine.seededbugs;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -75,7 +76,8 @@ class SeededBugsTest {
     void shouldApplyEveryBugAndFindASample() {
         List<SeededBug> bugs = SeededBug.all();
         assertTrue(bugs.size() >= LEAST_BUGS);
-        bugs.forEach(new MutantCompiler()::changed);
+        MutantCompiler compiler = new MutantCompiler();
+        assertAll(bugs.stream().map(bug -> () -> compiler.changed(bug)));
         assertFound(bugs.stream()
                 .filter(bug -> bugs.indexOf(bug) % SAMPLE_EVERY == 0)
                 .toList());
