@@ -563,6 +563,9 @@
         <field name="orderId" id="37" type="OrderId"/>
         <field name="worstPrice" id="6610" type="Price"/>
     </sbe:message>
+    <sbe:message name="HoldRoundingRecord" id="107" sinceVersion="6" description="The first order id after the upgrade to version 7 of the rules; earlier orders round their hold for each lot">
+        <field name="orderId" id="37" type="OrderId"/>
+    </sbe:message>
     <sbe:message name="FeeRemainderRecord" id="104" sinceVersion="6" description="What rounding has left over from an order's fills, in parts of which 2,000,000 are the asset's smallest unit; by order id">
         <field name="orderId" id="37" type="OrderId"/>
         <field name="prepaid" id="6611" type="int32" description="What its fees were rounded up by"/>

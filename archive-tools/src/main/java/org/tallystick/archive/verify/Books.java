@@ -47,6 +47,7 @@ import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.ledger.ClearedInstrument;
 import org.tallystick.engine.ledger.Ledger;
+import org.tallystick.engine.market.ExchangeState;
 
 /**
  * Rebuilds the ledger from the events, and throws an {@link Imbalance} where an event states something else, or breaks
@@ -79,8 +80,8 @@ final class Books {
     private final TransferBookedDecoder transfer = new TransferBookedDecoder();
     private final PositionChangedDecoder position = new PositionChangedDecoder();
 
-    /** Whether fees and holds are rounded once for each order. */
-    private boolean roundsOnce;
+    /** The holds of orders with a lower id are rounded for each lot. */
+    private long firstRoundedOnceId;
 
     /** A spot order that counts. A buy without a limit has 0. Rounding its fees may have prepaid part of a unit. */
     private record HoldingOrder(
@@ -115,7 +116,10 @@ final class Books {
             saved.onRecord(fields);
             books.customers.learn(fields);
         });
-        books.recountHolds(books.roundsOnce);
+        books.recountHolds(
+                ledger.roundsPerOrder()
+                        ? new ExchangeState(engine.venue().exchange()).firstUpgradedOrderId()
+                        : engine.venue().exchange().nextOrderId());
         books.checkAtEndOfTransaction();
         return books;
     }
@@ -130,18 +134,19 @@ final class Books {
             change(fields, event.header().engineTime());
         }
         solvency.onEvent(fields, event.header());
-        if (roundsOnce != solvency.isInForce(Rules.Feature.ORDER_FEES)) {
-            recountHolds(!roundsOnce);
-        }
     }
 
-    /** Works out every hold again, under these rules and with what each order has prepaid. */
-    private void recountHolds(boolean hasOrderFees) {
+    private boolean roundsOnce() {
+        return solvency.isInForce(Rules.Feature.ORDER_FEES);
+    }
+
+    /** Works out the holds of a snapshot again, with what each order has prepaid. */
+    private void recountHolds(long firstUpgradedId) {
         Map<Long, HoldingOrder> all = new TreeMap<>();
         orders.forEachLong(all::put);
-        all.values().forEach(order -> needHold(order, -1));
+        all.forEach((orderId, order) -> needHold(orderId, order, -1));
         orders.clear();
-        roundsOnce = hasOrderFees;
+        firstRoundedOnceId = firstUpgradedId;
         all.forEach((orderId, order) -> put(orderId, order.with(order.leavesQty, prepaid(orderId)), Standing.ACTIVE));
     }
 
@@ -183,11 +188,11 @@ final class Books {
             solvency.derivative(id).onAmended(event, derivative.contract, sizes, nowNs);
         } else if (spot.containsKey(id)) {
             Map<Long, HoldingOrder> kept = ordersOf(id);
-            kept.values().forEach(order -> needHold(order, -1));
+            kept.forEach((orderId, order) -> needHold(orderId, order, -1));
             spot.put(id, spot.get(id).amended(event));
             kept.forEach((orderId, order) -> {
                 sizes.checkKept(orderId, id, order.limit, order.leavesQty);
-                needHold(order, 1);
+                needHold(orderId, order, 1);
             });
         }
     }
@@ -347,7 +352,7 @@ final class Books {
         DerivativeBooks derivative = derivatives.get(event.instrumentId());
         Contract contract = derivative == null ? spot.get(event.instrumentId()) : derivative.contract;
         if (contract != null) {
-            customers.onTrade(event, contract, assets.get(contract.terms().quoteAssetId()), roundsOnce);
+            customers.onTrade(event, contract, assets.get(contract.terms().quoteAssetId()), roundsOnce());
         }
         if (spot.containsKey(event.instrumentId())) {
             onFill(event.buy());
@@ -387,22 +392,25 @@ final class Books {
 
     /** Records a spot order's working state. */
     private void put(long orderId, HoldingOrder order, Standing standing) {
+        if (!roundsOnce()) {
+            firstRoundedOnceId = Math.max(firstRoundedOnceId, orderId + 1);
+        }
         boolean counts = order.leavesQty > 0 && Exposure.counts(standing);
         HoldingOrder before = counts ? orders.put(orderId, order) : orders.remove(orderId);
         if (before != null) {
-            needHold(before, -1);
+            needHold(orderId, before, -1);
         }
         if (counts) {
-            needHold(order, 1);
+            needHold(orderId, order, 1);
         }
     }
 
-    private void needHold(HoldingOrder order, int sign) {
+    private void needHold(long orderId, HoldingOrder order, int sign) {
         Contract contract = spot.get(order.instrumentId);
         ExactNumber lots =
                 new ExactNumber().set(order.leavesQty / contract.units().lotSize());
         long ticks = order.limit / contract.units().tickSize();
-        ExactNumber hold = roundsOnce
+        ExactNumber hold = orderId >= firstRoundedOnceId
                 ? contract.orderHold(lots, order.isBuy, ticks, order.prepaid)
                 : contract.hold(lots, order.isBuy, ticks);
         asset(order.isBuy ? contract.terms().quoteAssetId() : contract.terms().baseAssetId())

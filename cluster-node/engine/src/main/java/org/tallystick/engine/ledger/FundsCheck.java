@@ -275,7 +275,7 @@ public final class FundsCheck {
         long lots = instrument.lots(order.quantity);
         int withFee = MILLION + contract.terms().takerFeePpm();
         scratch.set(slack).add(-locked);
-        if (ledger.roundsPerOrder()) {
+        if (holds.roundsOnce(order.order)) {
             scratch.multiply(Contract.FEE_PARTS)
                     .add(holds.prepaid(order.order))
                     .divide(2L * withFee)

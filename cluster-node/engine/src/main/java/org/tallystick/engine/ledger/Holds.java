@@ -18,6 +18,9 @@ public final class Holds {
     /** By handle; 0 where the order does not count. */
     private long[] held = {};
 
+    /** The first order id after the upgrade to version 7, or 0 without one. Earlier orders keep rounding their hold for each lot. */
+    private long firstUpgradedId;
+
     // What the check has found for the order that it has just passed. The balance is NONE once that order is counted.
     private int checked;
     private long checkedHold;
@@ -33,6 +36,20 @@ public final class Holds {
         return remainders;
     }
 
+    public long firstUpgradedId() {
+        return firstUpgradedId;
+    }
+
+    public void firstUpgradedId(long orderId) {
+        firstUpgradedId = orderId;
+    }
+
+    /** Whether the fee in the hold of an order is rounded once. {@link Orders#NONE} stands for a new order. */
+    boolean roundsOnce(int order) {
+        return ledger.roundsPerOrder()
+                && (firstUpgradedId == 0 || order == Orders.NONE || orders.orderId(order) >= firstUpgradedId);
+    }
+
     /** What the fees of an order have prepaid; 0 also for {@link Orders#NONE}. */
     int prepaid(int order) {
         return FeeRemainders.prepaid(remainders.before(order, 0));
@@ -41,14 +58,14 @@ public final class Holds {
     /** What an order, which may be {@link Orders#NONE}, would hold; negative if that exceeds 63 bits. A sell needs no limit. */
     private long hold(ClearedInstrument instrument, int order, int side, long limit, long quantity) {
         long lots = instrument.lots(quantity);
-        return ledger.roundsPerOrder()
+        return roundsOnce(order)
                 ? instrument.contract().orderHold(lots, side, instrument.ticks(limit), prepaid(order))
                 : instrument.contract().hold(lots, side, instrument.ticks(limit));
     }
 
     /** Turns lots into the same amount under any contract, however large. */
     ExactNumber hold(Contract contract, int order, ExactNumber lots, boolean isBuy, long limitTicks) {
-        return ledger.roundsPerOrder()
+        return roundsOnce(order)
                 ? contract.orderHold(lots, isBuy, limitTicks, prepaid(order))
                 : contract.hold(lots, isBuy, limitTicks);
     }

@@ -164,7 +164,7 @@ public final class Exchange {
     /** Makes a market that now {@linkplain #follow follows} newer rules keep them. It takes the place of {@link #advance} and a request. */
     public void upgradeFrom(Rules before, long nowNs) {
         if (ledger.roundsPerOrder() && !before.has(Rules.Feature.ORDER_FEES)) {
-            instruments.forEach(listings::recountHolds);
+            live.holds().firstUpgradedId(nextOrderId());
         }
         instruments.forEach(timetable::update);
         if (ledger.keepsCover() && !before.has(Rules.Feature.SOLVENCY)) {

@@ -330,6 +330,19 @@ public final class ExchangeState {
         exchange.instruments().of(order).special().ranks.add(orders.isBuy(order), orderId, worstPrice);
     }
 
+    /** The first order id after the upgrade to version 7, or 0 without one. */
+    public long firstUpgradedOrderId() {
+        return live.holds().firstUpgradedId();
+    }
+
+    public void restoreFirstUpgradedOrderId(long orderId) {
+        require(
+                live.ledger().roundsPerOrder() && orderId > 0 && orderId <= exchange.nextOrderId(),
+                "first order after the upgrade",
+                orderId);
+        live.holds().firstUpgradedId(orderId);
+    }
+
     /** Visits order id and entry of the {@link FeeRemainders} that are not 0. */
     public void forEachFeeRemainder(LongLongConsumer visitor) {
         live.holds().remainders().forEach(live.ledger(), visitor);

@@ -112,13 +112,6 @@ public final class Listings {
         return null;
     }
 
-    /** Lets the holds of a spot instrument follow new rules, by order id. */
-    void recountHolds(Instrument instrument) {
-        if (instrument.cleared() != null && !instrument.isDerivative()) {
-            forEachLive(byAge(instrument), order -> live.recount(instrument, order));
-        }
-    }
-
     private Problem check(Instrument instrument, Amendment amendment, InstrumentDefinition next) {
         if (amendment.equals(Amendment.ofSymbol(""))) {
             return Problem.of(RejectReason.MISSING_FIELD);

@@ -6,6 +6,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.LongArrayList;
 import org.tallystick.codecs.snapshot.FeeRemainderRecordDecoder;
 import org.tallystick.codecs.snapshot.FeeRemainderRecordEncoder;
+import org.tallystick.codecs.snapshot.HoldRoundingRecordDecoder;
+import org.tallystick.codecs.snapshot.HoldRoundingRecordEncoder;
 import org.tallystick.codecs.snapshot.MessageHeaderDecoder;
 import org.tallystick.codecs.snapshot.MessageHeaderEncoder;
 import org.tallystick.engine.SnapshotSink;
@@ -13,7 +15,7 @@ import org.tallystick.engine.index.RadixOrder;
 import org.tallystick.engine.ledger.FeeRemainders;
 import org.tallystick.engine.market.ExchangeState;
 
-/** The {@link FeeRemainders} of the live orders, by order id. The pause only copies them. */
+/** Which orders round their hold once, and the {@link FeeRemainders} of the live orders by order id. The pause only copies them. */
 final class FeeRemainderRecords implements SnapshotPart {
     private final ExchangeState market;
 
@@ -28,7 +30,7 @@ final class FeeRemainderRecords implements SnapshotPart {
 
     @Override
     public Remainder copy(StateCopy copy) {
-        Writer writer = new Writer();
+        Writer writer = new Writer(market.firstUpgradedOrderId());
         market.forEachFeeRemainder((orderId, entry) -> {
             writer.orderIds.addLong(orderId);
             writer.entries.addLong(entry);
@@ -38,6 +40,12 @@ final class FeeRemainderRecords implements SnapshotPart {
 
     @Override
     public boolean read(int templateId, DirectBuffer from, int offset, int length) {
+        if (templateId == HoldRoundingRecordDecoder.TEMPLATE_ID) {
+            market.restoreFirstUpgradedOrderId(new HoldRoundingRecordDecoder()
+                    .wrapAndApplyHeader(from, offset, new MessageHeaderDecoder())
+                    .orderId());
+            return true;
+        }
         if (templateId != FeeRemainderRecordDecoder.TEMPLATE_ID) {
             return false;
         }
@@ -56,8 +64,24 @@ final class FeeRemainderRecords implements SnapshotPart {
         private int[] byOrderId;
         private int written;
 
+        /** 0 once it is written. */
+        private long firstUpgradedId;
+
+        Writer(long firstUpgradedId) {
+            this.firstUpgradedId = firstUpgradedId;
+        }
+
         @Override
         public boolean writeNext(SnapshotSink sink) {
+            if (firstUpgradedId != 0) {
+                SnapshotParts.emit(
+                        new HoldRoundingRecordEncoder()
+                                .wrapAndApplyHeader(buffer, 0, header)
+                                .orderId(firstUpgradedId),
+                        sink);
+                firstUpgradedId = 0;
+                return true;
+            }
             if (written == orderIds.size()) {
                 return false;
             }

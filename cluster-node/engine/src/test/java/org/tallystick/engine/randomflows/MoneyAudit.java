@@ -53,6 +53,9 @@ final class MoneyAudit {
 
     private final Map<Long, Long> open = new HashMap<>();
 
+    /** The orders from before version 7, which round their hold for each lot. */
+    private final Set<Long> holdingPerLot = new TreeSet<>();
+
     /** By account, what the present settlement cycle has charged. */
     private final Map<Integer, BigInteger> charges = new HashMap<>();
 
@@ -88,7 +91,7 @@ final class MoneyAudit {
         orders.keySet().retainAll(open.keySet());
         checkPositions();
         checkBalances();
-        checkHolds(rulesVersion >= 7);
+        checkHolds(rulesVersion);
     }
 
     private boolean isSpot(int instrumentId) {
@@ -254,7 +257,10 @@ final class MoneyAudit {
     }
 
     /** Fees that were rounded up lower a hold by at most one unit for each buy. */
-    private void checkHolds(boolean isRoundedOnce) {
+    private void checkHolds(int rulesVersion) {
+        if (rulesVersion < 7) {
+            holdingPerLot.addAll(orders.keySet());
+        }
         Map<Place, Long> prepaid = new HashMap<>();
         Map<Place, BigInteger> unexplained = new HashMap<>(balances);
         unexplained.keySet().removeIf(place -> !"HOLD".equals(place.kind));
@@ -263,6 +269,7 @@ final class MoneyAudit {
                 int asset = clearing.get(order.instrumentId())
                         .id(order.side() == Side.BUY ? "quoteAssetId" : "baseAssetId");
                 Place place = new Place(asset, "HOLD", order.accountId());
+                boolean isRoundedOnce = !holdingPerLot.contains(order.orderId());
                 unexplained.merge(place, hold(order, asset, isRoundedOnce).negate(), BigInteger::add);
                 boolean hasFills = order.cumQty() > 0 || open.get(order.orderId()) < order.leavesQty();
                 prepaid.merge(place, isRoundedOnce && hasFills && order.side() == Side.BUY ? 1L : 0L, Long::sum);

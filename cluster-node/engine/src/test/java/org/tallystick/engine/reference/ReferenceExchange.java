@@ -99,13 +99,10 @@ public final class ReferenceExchange {
                         && !market.isFirm()
                         && market.instruments.keySet().stream().anyMatch(this::isUncrossing),
                 RareCase.UPGRADE_IN_UNCROSS);
-        boolean roundsAnew = version >= 7 && !market.isVersion7();
-        market.rulesVersion = Math.max(market.rulesVersion, version);
-        if (roundsAnew) {
-            long released = market.budget.eventsOf(
-                    () -> market.instruments.values().forEach(each -> each.live.forEach(market.funds::hold)));
-            market.noteIf(released > 0, RareCase.UPGRADE_RELEASES_HOLDS);
+        if (version >= 7 && !market.isVersion7()) {
+            market.instruments.values().forEach(each -> each.live.forEach(order -> order.holdsPerLot = true));
         }
+        market.rulesVersion = Math.max(market.rulesVersion, version);
         if (bringsCover) {
             market.instruments.values().forEach(market.schedules::tellNext);
             expireDueOrders();
@@ -121,8 +118,6 @@ public final class ReferenceExchange {
         if (bringsCover) {
             new ReferenceSettling(market, false).settle();
             endTransaction();
-        } else if (roundsAnew) {
-            market.debts.collect();
         }
     }
 

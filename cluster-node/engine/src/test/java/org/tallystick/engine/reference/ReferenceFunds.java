@@ -58,7 +58,8 @@ record ReferenceFunds(ReferenceMarket market) {
         if (!order.isBuy()) {
             return instrument.contract.base(order.open);
         }
-        if (market.isVersion7()) {
+        market.noteIf(order.holdsPerLot, RareCase.HOLD_FROM_BEFORE_UPGRADE);
+        if (market.isVersion7() && !order.holdsPerLot) {
             BigInteger value = instrument.contract.value(big(order.open), order.limit());
             BigDecimal fee = new BigDecimal(value.multiply(big(instrument.contract.terms.number("takerFeePpm"))), 6);
             return value.add(fee.subtract(order.prepaid)
@@ -288,6 +289,7 @@ record ReferenceFunds(ReferenceMarket market) {
         fill.price = price;
         fill.open = quantity;
         fill.prepaid = BigDecimal.ZERO;
+        fill.holdsPerLot = false;
         market.note(
                 market.instrumentOf(order).isDerivative()
                         ? RareCase.AUCTION_FILL_CHECKED

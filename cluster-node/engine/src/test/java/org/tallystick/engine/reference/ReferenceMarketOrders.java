@@ -82,6 +82,7 @@ final class ReferenceMarketOrders {
                 .copy();
         all.standing = Standing.ACTIVE;
         all.prepaid = BigDecimal.ZERO;
+        all.holdsPerLot = false;
         all.open = ReferenceInstrument.sum(orders).longValueExact();
         try {
             return new Means(quantity, market.funds.worstPrice(all), RejectReason.INSUFFICIENT_FUNDS);

@@ -34,6 +34,9 @@ final class ReferenceOrder {
 
     BigDecimal accrued = BigDecimal.ZERO;
 
+    /** Whether it was live at the upgrade to version 7, and so keeps rounding its hold for each lot. */
+    boolean holdsPerLot;
+
     /** Of a market order in an uncross, the price at which it ranks; null if it ranks first. */
     Long worstPrice;
 
@@ -67,6 +70,7 @@ final class ReferenceOrder {
         copy.open = open;
         copy.slice = slice;
         copy.prepaid = prepaid;
+        copy.holdsPerLot = holdsPerLot;
         return copy;
     }
 
