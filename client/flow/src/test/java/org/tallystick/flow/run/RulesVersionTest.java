@@ -88,7 +88,7 @@ final class RulesVersionTest {
                 "max_price_age_ms of FUT needs version 4",
                 () -> fixture.rules(3).runEngine(0));
         fixture.files(LIQUIDATION, INSTRUMENTS + "2\n");
-        assertStops("max_price_age_ms 2 instead of 1", () -> runInFolder(fixture, 6));
+        assertStops("max_price_age_ms 2 instead of 1", () -> runInFolder(fixture, 7));
     }
 
     @Test

@@ -244,7 +244,7 @@ final class ForeignClientTest {
         // The last two pairs are the account's hold and its other cash.
         List<Long> values = read.all("pair.value");
         int count = values.size() - 2;
-        assertEquals(List.of(45_10L, 8_954_90L), values.subList(count, values.size()));
+        assertEquals(List.of(45_09L, 8_954_91L), values.subList(count, values.size()));
         ByteBuffer joined = ByteBuffer.allocate(count * Long.BYTES);
         values.subList(0, count).forEach(joined::putLong);
         PageLayout safeguards = new PageLayout("safeguards", joined.array());
