@@ -80,10 +80,16 @@ public final class SavedMarket {
         return window * -7_582_976_007_027_641_407L + 3_750_045_624_664_008_769L;
     }
 
+    /** The same without the word that version 7 of the rules has appended. */
+    private static long settingsOfRules6(int window) {
+        return window * 5_110_854_859_391_145_729L + 1_344_168_625_393_184_563L;
+    }
+
     private static boolean isReadable(Head head, int window) {
         return head.settings == settings(window)
                 || head.settings == settingsOfVersion8(window)
-                || head.settings == settingsOfRules4(window);
+                || head.settings == settingsOfRules4(window)
+                || head.settings == settingsOfRules6(window);
     }
 
     /** {@return the saved market, which the exchange has yet to confirm; null where there is none that can be read} */

@@ -248,11 +248,12 @@ final class MarketFromStateTest {
             saved.save(server.market);
             ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
             assertEquals(
-                    3_520_868_324_844_119_135L,
+                    -3_638_728_993_323_901_839L,
                     bytes.getLong(Long.BYTES),
                     "the tables have changed: SavedMarket must still read the files of every release");
 
-            for (long released : List.of(3_834_828_961_073_847_910L, -2_193_235_417_353_564_563L)) {
+            for (long released :
+                    List.of(3_834_828_961_073_847_910L, -2_193_235_417_353_564_563L, 3_520_868_324_844_119_135L)) {
                 int end = bytes.putLong(Long.BYTES, released).capacity() - Long.BYTES;
                 CRC32 crc = new CRC32();
                 crc.update(bytes.array(), 0, end);
