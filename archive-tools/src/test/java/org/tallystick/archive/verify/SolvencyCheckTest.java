@@ -358,7 +358,7 @@ final class SolvencyCheckTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-            GENESIS     ; BOOKED RELEASE 7 WON                  ; is 710 WON
+            ACCEPTED #6 ; ACCEPTED #9 | leavesQty 10            ; 1914 WON
             GENESIS     ; CLEARING SALT | makerFeePpm -2500     ; pays a fee of 0 WON for trade #4
             ACCEPTED #6 ; TRADE #5 | buyFee 0 & BOOKED REBATE   ; pays a fee of 0 WON for trade #5
             GENESIS     ; CURRENT_PRICE                         ; expected CurrentPriceSet with 105
@@ -366,7 +366,7 @@ final class SolvencyCheckTest {
             ACCEPTED #9 ; PROTECTION .* reference=105           ; expected ProtectionSet with 105
             GENESIS     ; PROTECTION | dynamicBand 200000       ; or a trade beyond a band
             GENESIS     ; MARK .* FUNDING | rate 7500001        ; moves more than a step
-            GENESIS     ; BOOKED WITHDRAWAL | amount 86957 fromBalance 10999 toBalance -13043 ; the 10000 WON that stale prices lock
+            GENESIS     ; BOOKED WITHDRAWAL | amount 86950 fromBalance 10999 toBalance -13050 ; the 10000 WON that stale prices lock
             """)
     void shouldFindABrokenRuleOfVersion7(String from, String forgery, String expected) {
         String found = found(EDGE, events(EDGE_LINES, from)[0], forge(EDGE_LINES, forgery));
