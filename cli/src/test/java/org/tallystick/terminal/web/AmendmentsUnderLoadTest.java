@@ -250,21 +250,26 @@ final class AmendmentsUnderLoadTest {
         return levels;
     }
 
-    /** A buy holds, for each lot, its price and the taker fee on that, rounded up. */
+    /** A buy holds its value and the taker fee on that, rounded up. Earlier fills may have prepaid one cent of it. */
     private void assertHolds() {
         ReplicaBook book = stream.book("GOLD");
         ClearingTerms terms =
                 stream.ledger().instrument(book.instrumentId()).contract().terms();
         Map<Integer, Long> needed = new HashMap<>();
+        Map<Integer, Integer> partlyFilled = new HashMap<>();
         for (ReplicaLevel level : book.bidsFromBest()) {
-            long perLot = level.price() + (level.price() * terms.takerFeePpm() + 999_999) / 1_000_000;
             for (ReplicaOrder order = level.first(); order != null; order = order.next()) {
-                needed.merge(order.accountId(), perLot * order.leavesQty(), Long::sum);
+                long value = level.price() * order.leavesQty();
+                needed.merge(order.accountId(), value + (value * terms.takerFeePpm() + 999_999) / 1_000_000, Long::sum);
+                partlyFilled.merge(order.accountId(), order.cumQty() > 0 ? 1 : 0, Integer::sum);
             }
         }
-        needed.forEach((account, cents) -> assertEquals(
-                BigDecimal.valueOf(cents, 2),
-                stream.ledger().balance(account, terms.quoteAssetId()).hold()));
+        needed.forEach((account, cents) -> {
+            BigDecimal hold =
+                    stream.ledger().balance(account, terms.quoteAssetId()).hold();
+            long prepaid = cents - hold.movePointRight(2).longValueExact();
+            assertTrue(prepaid >= 0 && prepaid <= partlyFilled.get(account), hold + " for " + cents + " cents");
+        });
     }
 
     private void assertExported() throws SQLException {
