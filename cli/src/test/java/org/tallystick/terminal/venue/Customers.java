@@ -144,7 +144,7 @@ final class Customers {
 
     private void overTls(int number) {
         Polling.await(trader::isReady, () -> trader.idle(trader.poll()));
-        trader.place(trader.order("ABC").buy(number).limit(100_00)).join();
+        trader.place(trader.order("ABC").buy(number).limit(10_05)).join();
     }
 
     private void overFix(int number) {
@@ -155,7 +155,7 @@ final class Customers {
     /** A request without a clear outcome is repeated at the next gateway. */
     private void overHttp(int number) {
         String order =
-                "{\"side\":\"sell\",\"type\":\"limit\",\"qty\":%d,\"limit\":100,\"clientOrderID\":\"order-%1$d\"}";
+                "{\"side\":\"sell\",\"type\":\"limit\",\"qty\":%d,\"limit\":10.05,\"clientOrderID\":\"order-%1$d\"}";
         Polling.await(() -> {
             Typed answer = ask(hosts.get(httpHost), "/assets/ABC/orders/makeOrder", order.formatted(number));
             if (answer.exitCode() < 500) {
