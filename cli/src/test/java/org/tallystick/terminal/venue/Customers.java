@@ -148,7 +148,7 @@ final class Customers {
     }
 
     private void overFix(int number) {
-        fix.order("order-" + number, number % 2 == 0 ? Side.BUY : Side.SELL, number);
+        fix.order("order-" + number, number % 2 == 0 ? Side.BUY : Side.SELL, number, "10.05");
         Polling.await(fix::toString, () -> fix.accepted.get() == number, () -> LockSupport.parkNanos(1_000_000));
     }
 

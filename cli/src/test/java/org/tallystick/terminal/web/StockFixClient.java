@@ -108,6 +108,10 @@ public final class StockFixClient extends ApplicationAdapter implements AutoClos
 
     /** Without a connection, QuickFIX/J keeps the order until a gateway asks for its number. */
     public void order(String clOrdId, char side, int quantity) {
+        order(clOrdId, side, quantity, "100");
+    }
+
+    public void order(String clOrdId, char side, int quantity, String price) {
         Message order = new Message();
         order.getHeader().setString(MsgType.FIELD, MsgType.ORDER_SINGLE);
         order.setString(ClOrdID.FIELD, clOrdId);
@@ -116,7 +120,7 @@ public final class StockFixClient extends ApplicationAdapter implements AutoClos
         order.setField(new TransactTime());
         order.setInt(OrderQty.FIELD, quantity);
         order.setChar(OrdType.FIELD, OrdType.LIMIT);
-        order.setInt(Price.FIELD, 100);
+        order.setString(Price.FIELD, price);
         session.send(order);
     }
 
