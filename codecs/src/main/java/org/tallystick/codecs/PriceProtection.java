@@ -1,5 +1,7 @@
 package org.tallystick.codecs;
 
+import org.tallystick.codecs.events.ProtectionSetDecoder;
+
 /**
  * The collar and the price bands of one instrument, with their reference prices. The engine keeps one, and a reader of the
  * event stream can keep the same: {@link #set} and {@link #references} for {@code ProtectionSet} and
@@ -37,6 +39,17 @@ public final class PriceProtection {
                 10,
                 120,
                 30);
+
+        /** The settings that an event states. */
+        public static Settings of(ProtectionSetDecoder event) {
+            return new Settings(
+                    event.collar(),
+                    event.dynamicBand(),
+                    event.staticBand(),
+                    event.minTicks(),
+                    event.auctionSeconds(),
+                    event.randomEndSeconds());
+        }
 
         /** Whether there is a dynamic or a static band. */
         public boolean hasBand() {

@@ -51,13 +51,7 @@ public final class AggressorBands {
     public void onEvent(int templateId, DirectBuffer buffer, int offset) {
         if (templateId == ProtectionSetDecoder.TEMPLATE_ID) {
             ProtectionSetDecoder event = new ProtectionSetDecoder().wrapAndApplyHeader(buffer, offset, header);
-            protection.set(new PriceProtection.Settings(
-                    event.collar(),
-                    event.dynamicBand(),
-                    event.staticBand(),
-                    event.minTicks(),
-                    event.auctionSeconds(),
-                    event.randomEndSeconds()));
+            protection.set(PriceProtection.Settings.of(event));
             protection.references(event.referencePrice(), event.staticReferencePrice());
             protection.anchored(false);
         } else if (templateId == ReferencePriceSetDecoder.TEMPLATE_ID) {

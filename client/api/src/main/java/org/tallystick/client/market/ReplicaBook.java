@@ -176,13 +176,7 @@ public final class ReplicaBook {
     }
 
     void protect(ProtectionSetDecoder event) {
-        protect(new PriceProtection.Settings(
-                event.collar(),
-                event.dynamicBand(),
-                event.staticBand(),
-                event.minTicks(),
-                event.auctionSeconds(),
-                event.randomEndSeconds()));
+        protect(PriceProtection.Settings.of(event));
         protection.references(event.referencePrice(), event.staticReferencePrice());
     }
 
