@@ -24,6 +24,7 @@ import org.tallystick.client.clearing.OrderCost;
 import org.tallystick.client.clearing.Position;
 import org.tallystick.client.clearing.StatementEntry;
 import org.tallystick.client.clearing.Treasury;
+import org.tallystick.client.trading.Bust;
 import org.tallystick.client.trading.Dialog;
 import org.tallystick.client.trading.Funds;
 import org.tallystick.client.trading.MarketSetup;
@@ -34,6 +35,7 @@ import org.tallystick.client.trading.TradingException;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
+import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.PayoutSource;
@@ -168,6 +170,46 @@ class FundsTest {
         assertThrows(
                 UnsupportedOperationException.class,
                 () -> ann.await(ann.funds().statement(1, List.<StatementEntry>of()::add)));
+    }
+
+    @Test
+    void shouldStateTheFeeAndTheRebateThatABustReverses() {
+        String spot = "TIN/SEK";
+        market.instrument(
+                spot,
+                ClearingTerms.spot(
+                        market.asset("TIN", 0).id(), market.asset("SEK", 2).id(), -1_000, 2_500));
+        List<Bust> busts = new ArrayList<>();
+        TraderListener listener = new TraderListener() {
+            @Override
+            public void onBust(Bust bust) {
+                busts.add(bust);
+            }
+        };
+        Trader maker = market.trader("MIA", listener);
+        Trader taker = market.trader("TOM", listener);
+        treasury.deposit("TIN", maker.funds().accountId(), BigDecimal.TEN, ONCE);
+        treasury.deposit("SEK", taker.funds().accountId(), new BigDecimal("200"), ONCE);
+        maker.place(maker.order(spot).sell(10).limit(10_00)).join();
+        Dialog bought = taker.execute(taker.order(spot).buy(10).limit(10_00)).join();
+
+        try (BlockingClient<IllegalStateException> operator = new BlockingClient<>(
+                exchange.connect("OPERATOR", new ConnectionListener() {}),
+                exchange.idleStrategy()::idle,
+                Duration.ofSeconds(30),
+                IllegalStateException::new)) {
+            ExchangeSession session = operator.attach(SessionConfig.of("OPERATOR", "busts"), new SessionListener() {});
+            operator.request(() -> session.command(OperatorCommand.of("TradeBustRequest")
+                    .set("instrumentId", taker.instrument(spot).id())
+                    .set("tradeId", bought.report().tradeId())));
+        }
+        taker.await(() -> busts.size() == 1);
+        maker.await(() -> busts.size() == 2);
+
+        assertEquals(
+                List.of("BUY 25", "SELL -10"),
+                busts.stream().map(bust -> text(bust.side(), bust.fee())).toList());
+        assertEquals(new BigDecimal("200.00"), taker.funds().available("SEK").join());
     }
 
     @Test
