@@ -60,7 +60,7 @@ public final class ApiCheck {
         }
         if (!check.problems.isEmpty()) {
             check.problems.forEach(System.err::println);
-            System.err.println("check-api: failed. Restore what a release had, or add a deprecated forwarder.");
+            System.err.println("check-api: failed. Restore what a release had, or explain the break in " + EXCEPTIONS);
             System.exit(1);
         }
         System.out.println("check-api: passed, and detected the removal");

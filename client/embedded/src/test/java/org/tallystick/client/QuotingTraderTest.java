@@ -228,7 +228,9 @@ final class QuotingTraderTest {
         command(OperatorCommand.of("TradeBustRequest").set("instrumentId", ABC).set("tradeId", tradeId));
         assertHeard("placed", "4 at 100", "6 at 900", "FILLED");
 
-        assertEquals(List.of(new Bust("ABC", tradeId, Side.BUY, 900, 6, 1, order.orderId(), order.id())), busts);
+        assertEquals(
+                List.of(new Bust("ABC", tradeId, Side.BUY, 900, 6, 1, order.orderId(), order.id(), Dialog.ABSENT)),
+                busts);
         assertEquals(
                 "ABC 4 at 1.00, realized 0.00, unrealized 32.00",
                 venue.feed.positions().of(1, ABC).toString());

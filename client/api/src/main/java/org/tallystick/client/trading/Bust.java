@@ -20,17 +20,4 @@ public record Bust(
         int accountId,
         long orderId,
         long dialogId,
-        long fee) {
-    /** A bust whose fee is not known. */
-    public Bust(
-            String symbol,
-            long tradeId,
-            Side side,
-            long price,
-            long quantity,
-            int accountId,
-            long orderId,
-            long dialogId) {
-        this(symbol, tradeId, side, price, quantity, accountId, orderId, dialogId, Dialog.ABSENT);
-    }
-}
+        long fee) {}
