@@ -54,7 +54,7 @@ final class Trial {
 
     /**
      * A market order, or a limit order at the worst price that the exchange accepts. In a call phase, the auction then ends.
-     * An auction must accept both orders, and have no other market order of the account, since those share what it can pay.
+     * An auction must accept both orders.
      */
     Outcome sendMarketOrLimitOrder() {
         boolean closes = of.lots[account] != 0 && (of.isCall() || random.nextBoolean());
@@ -82,7 +82,7 @@ final class Trial {
     }
 
     private long joinAuction(Side side, int flags) {
-        if (books.ordersOf(account, of.id).stream().anyMatch(Books.Order::isMarket)) {
+        if (dependsOnOwnOrders(flags)) {
             return 0;
         }
         long orderId = market.enter(order(side, TimeInForce.GTC, isSecond ? worstLimit(side, flags) : null, flags));
@@ -91,6 +91,17 @@ final class Trial {
             market.pass(Duration.ofNanos(1));
         }
         return orderId;
+    }
+
+    /**
+     * Whether the account's other orders decide what the order gets in an auction. Market orders share what the account can
+     * pay. And orders on both sides can close the position before a reduce-only order's turn, and open it again for a later rank.
+     */
+    private boolean dependsOnOwnOrders(int flags) {
+        List<Books.Order> own = books.ordersOf(account, of.id);
+        return own.stream().anyMatch(Books.Order::isMarket)
+                || flags == Request.New.REDUCE_ONLY
+                        && own.stream().map(Books.Order::side).distinct().count() > 1;
     }
 
     /** Bisects with orders that are cancelled at once. */
