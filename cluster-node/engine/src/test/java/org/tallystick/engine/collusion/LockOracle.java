@@ -58,15 +58,30 @@ final class LockOracle {
     private long staleRisk(int account) {
         long sum = 0;
         for (Derivative each : books.derivatives) {
-            if (isLockedIn(each, account)) {
-                long longest = books.exposure(account, each, Side.BUY);
-                long shortest = books.exposure(account, each, Side.SELL);
-                sum += Math.max(
-                        each.value(Math.max(longest, shortest), each.mark),
-                        each.value(Math.max(0, shortest), each.held - each.mark));
-            }
+            sum += staleRisk(account, each, 0, 0);
         }
         return sum;
+    }
+
+    /** The same in one derivative, without so much of the account's buys and sells. */
+    private long staleRisk(int account, Derivative of, long fewerBuys, long fewerSells) {
+        long longest = books.exposure(account, of, Side.BUY) - fewerBuys;
+        long shortest = books.exposure(account, of, Side.SELL) - fewerSells;
+        return isLockedIn(of, account)
+                ? Math.max(
+                        of.value(Math.max(longest, shortest), of.mark),
+                        of.value(Math.max(0, shortest), of.held - of.mark))
+                : 0;
+    }
+
+    /** A lock is measured before its command. So a reduce-only order need not leave what its own quantity adds to the lock. */
+    private boolean leavesEarlierLock(Books.Order order) {
+        int account = order.account();
+        Derivative of = books.derivative(order.instrument());
+        long own = order.isReduceOnly() && order.counts() ? order.open() : 0;
+        long ownBuys = order.side() == Side.BUY ? own : 0;
+        long added = staleRisk(account, of, 0, 0) - staleRisk(account, of, ownBuys, own - ownBuys);
+        return books.isFirm && books.available(account) >= risk(account) - added;
     }
 
     /** What closing the position against the quotes beyond the band would lose. */
@@ -194,7 +209,7 @@ final class LockOracle {
     void onClosing(Books.Order order, long price) {
         int account = order.account();
         Derivative of = books.derivative(order.instrument());
-        if (of.lots[account] == 0 || !isLocked(account)) {
+        if (of.lots[account] == 0 || !isLocked(account) || leavesEarlierLock(order)) {
             return;
         }
         long money = books.cash[account];
