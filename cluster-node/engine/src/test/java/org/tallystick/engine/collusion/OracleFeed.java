@@ -165,7 +165,6 @@ final class OracleFeed implements FrameSink {
             case OrderRestatedDecoder.TEMPLATE_ID -> {
                 OrderRestatedDecoder event = as(new OrderRestatedDecoder());
                 oracle.count(event.reason(), 1);
-                oracle.prices.onRestated(event.order().orderId());
                 if (event.reason() == RestateReason.PRICE_BAND) {
                     oracle.prices.onStopped(books.orders.get(event.order().orderId()));
                 }
@@ -175,6 +174,7 @@ final class OracleFeed implements FrameSink {
                 }
                 if (event.reason() == RestateReason.ACTIVATED || event.reason() == RestateReason.REPEGGED) {
                     lastMovedOrderId = event.order().orderId();
+                    oracle.prices.onMoved(lastMovedOrderId);
                 }
                 oracle.count(
                         "stops triggered by the mark",

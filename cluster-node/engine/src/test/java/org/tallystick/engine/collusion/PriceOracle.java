@@ -72,8 +72,8 @@ final class PriceOracle {
         }
     }
 
-    /** An order may begin another execution. */
-    void onRestated(long orderId) {
+    /** An order that is activated or repriced begins another execution. */
+    void onMoved(long orderId) {
         takerId = orderId == takerId ? 0 : takerId;
     }
 
