@@ -203,7 +203,7 @@ public final class Contract {
     /** The fee on a value that fits 63 bits, less {@code prepaid} of {@link #FEE_PARTS}, rounded up. */
     public static long feeLess(long value, int ratePpm, int prepaid) {
         long millions = value < SMALL_VALUE ? 0 : value / MILLION;
-        return millions * ratePpm + ((value - millions * MILLION) * ratePpm + MILLION - 1 - prepaid / 2) / MILLION;
+        return millions * ratePpm + ((value - millions * MILLION) * ratePpm + MILLION - 1 - (prepaid >> 1)) / MILLION;
     }
 
     /** Turns lots into what a spot order holds under older rules, which round the fee for each lot. */

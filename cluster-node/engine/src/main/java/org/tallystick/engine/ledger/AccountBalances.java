@@ -106,8 +106,9 @@ final class AccountBalances {
 
     /** To be called whenever its cash has fallen, or its margin or hold has changed. */
     void changed(int balance) {
-        if (table.cash(balance) <= table.saturated(balance, STRESSES)
-                || table.is(balance, AWAITED | Balances.INDEBTED)) {
+        // Only a balance with users has stresses, which often lie in another cache line.
+        long stresses = table.hasUsers(balance) ? table.saturated(balance, STRESSES) : 0;
+        if (table.cash(balance) <= stresses || table.is(balance, AWAITED | Balances.INDEBTED)) {
             note(balance);
             credited(balance);
         }

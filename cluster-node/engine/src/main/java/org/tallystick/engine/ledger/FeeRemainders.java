@@ -33,7 +33,10 @@ public final class FeeRemainders {
 
     /** The entry of an order before its latest fill of this quantity, which may be 0. {@link Orders#NONE} has the entry 0. */
     long before(int order, long filled) {
-        return order >= 0 && order < entries.length && orders.cumQty(order) > filled ? entries[order] : 0;
+        // The sign masks the entry, because a branch on earlier fills would be mispredicted.
+        return order >= 0 && order < entries.length
+                ? entries[order] & filled - orders.cumQty(order) >> Long.SIZE - 1
+                : 0;
     }
 
     public void set(int order, long entry) {

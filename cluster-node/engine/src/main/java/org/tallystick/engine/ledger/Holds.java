@@ -119,7 +119,7 @@ public final class Holds {
 
     /** The same for an order that was filled, and has its hold in this balance. */
     void onFill(ClearedInstrument instrument, int order, int balance) {
-        set(instrument, order, balance, holdOf(instrument, order));
+        set(instrument, order, balance, orders.leavesQty(order) == 0 ? 0 : holdOf(instrument, order));
     }
 
     /**

@@ -9,11 +9,15 @@ import org.tallystick.codecs.clearing.ExactNumber;
  * {@link org.tallystick.codecs.clearing.Contract#FEE_PARTS}.
  */
 final class OrderFees {
+    /** Below it, a value times a rate fits 63 bits. */
+    private static final long SMALL_VALUE = 1L << 40;
+
     private final FeeRemainders remainders;
     private final ExactNumber amount = new ExactNumber();
 
-    // The trade's value is wholes * FEE_PARTS + rest, so only the rest needs rounding.
+    // The trade's value is wholes * FEE_PARTS + rest, so only the rest needs rounding. A small value is all rest.
     private final ExactNumber wholes = new ExactNumber();
+    private boolean isSmall;
     private long rest;
     private long quantity;
     private boolean isCut;
@@ -25,11 +29,9 @@ final class OrderFees {
     /** Begins a trade whose orders have been filled. */
     void begin(ExactNumber value, long tradedQuantity) {
         quantity = tradedQuantity;
-        long small = value.orElse(-1);
-        if (small >= 0) {
-            wholes.set(small / FEE_PARTS);
-            rest = small % FEE_PARTS;
-        } else {
+        rest = value.orElse(SMALL_VALUE);
+        isSmall = rest < SMALL_VALUE;
+        if (!isSmall) {
             wholes.set(value).divide(FEE_PARTS);
             rest = amount.set(wholes).multiply(-FEE_PARTS).add(value).saturated();
         }
@@ -40,10 +42,14 @@ final class OrderFees {
         long entry = remainders.before(order, quantity);
         long parts = rest * rate - FeeRemainders.prepaid(entry);
         long units = (parts + FEE_PARTS - 1) / FEE_PARTS;
-        isCut = amount.set(wholes).multiply(rate).add(units).isAbove(most);
+        isCut = isSmall ? units > most : withWholes(units, rate).isAbove(most);
         int prepaid = isCut ? 0 : (int) (units * FEE_PARTS - parts);
         remainders.set(order, FeeRemainders.pack(prepaid, FeeRemainders.accrued(entry)));
-        return isCut ? most : amount.saturated();
+        return isCut ? most : isSmall ? units : amount.saturated();
+    }
+
+    private ExactNumber withWholes(long units, long rate) {
+        return amount.set(wholes).multiply(rate).add(units);
     }
 
     /**
@@ -55,7 +61,9 @@ final class OrderFees {
         long parts = rest * rate + (isCut ? 0 : FeeRemainders.accrued(entry));
         remainders.set(
                 order, isCut ? entry : FeeRemainders.pack(FeeRemainders.prepaid(entry), (int) (parts % FEE_PARTS)));
-        long rebate = amount.set(wholes).multiply(rate).add(parts / FEE_PARTS).saturated();
+        long rebate = isSmall
+                ? parts / FEE_PARTS
+                : withWholes(parts / FEE_PARTS, rate).saturated();
         return isCut ? Math.min(rebate, takerFee) : rebate;
     }
 }

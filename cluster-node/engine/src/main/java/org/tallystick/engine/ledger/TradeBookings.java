@@ -94,8 +94,9 @@ public final class TradeBookings {
         first = aggressor == AggressorSide.SELL ? 1 : 0;
         if (ledger.roundsPerOrder()) {
             orderFees.begin(value, quantity);
-            findOrderFees(
-                    instrument, first == 0 ? buy : sell, first == 0 ? sell : buy, aggressor == AggressorSide.NONE);
+            // Swaps the orders without a branch if the sell pays first.
+            int swap = (buy ^ sell) & -first;
+            findOrderFees(instrument, buy ^ swap, sell ^ swap, aggressor == AggressorSide.NONE);
         } else if (instrument.isDerivative() || aggressor == AggressorSide.NONE) {
             findExactFees(instrument, aggressor == AggressorSide.NONE);
         } else {
@@ -123,8 +124,8 @@ public final class TradeBookings {
 
     /** {@code payer} is the order that pays first: the aggressor, or the buy of an auction. */
     private void findOrderFees(ClearedInstrument instrument, int payer, int counterpart, boolean isAuction) {
-        long firstRate = partsOf(instrument, first, isAuction);
-        long secondRate = partsOf(instrument, 1 - first, isAuction);
+        long firstRate = partsOf(instrument, first, true, isAuction);
+        long secondRate = partsOf(instrument, 1 - first, false, isAuction);
         long paid = orderFees.charge(payer, firstRate, mostFee(instrument, first, 0));
         fees[first] = paid;
         if (secondRate >= 0) {
@@ -137,13 +138,13 @@ public final class TradeBookings {
     }
 
     /** The rate of a side in {@link Contract#FEE_PARTS}. */
-    private long partsOf(ClearedInstrument instrument, int side, boolean isAuction) {
+    private long partsOf(ClearedInstrument instrument, int side, boolean isFirst, boolean isAuction) {
         if (accountIds[side] == HOUSE) {
             return 0;
         }
         ClearingTerms terms = instrument.contract().terms();
-        long rate = rateOf(terms, side, side == first);
-        return isAuction ? Math.max(0, rate + rateOf(terms, side, side != first)) : 2 * rate;
+        long rate = rateOf(terms, side, isFirst);
+        return isAuction ? Math.max(0, rate + rateOf(terms, side, !isFirst)) : 2 * rate;
     }
 
     /** The most that a side can pay. A spot fee comes out of the hold or the proceeds. */
