@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.function.Function;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.proof.SealGenerations;
-import org.tallystick.archive.proof.SealState;
 import org.tallystick.client.seal.ConsistencyProof;
 import org.tallystick.client.seal.InclusionProof;
 import org.tallystick.client.seal.SealException;
@@ -20,11 +19,10 @@ import org.tallystick.client.seal.SignedCheckpoint;
  * @param folder of their seal; null where only its public key and its salt are at hand
  */
 public record Checkpoints(List<SignedCheckpoint> all, byte[] salt, SealFolder folder) {
-    /** Checkpoints of a seal whose folder is at hand; without files, its newest one. */
-    public static Checkpoints read(Path seal, List<Path> files) {
+    /** Checkpoints of a seal whose folder is at hand. They must be signed with the given key, or if it is null, the seal's. */
+    public static Checkpoints read(Path seal, SealKey key, List<Path> files) {
         SealGenerations generations = new SealGenerations(SealFolder.openNamed(seal));
-        List<SignedCheckpoint> all =
-                files.isEmpty() ? List.of(generations.current().checkpoint()) : verified(files, generations::keyOf);
+        List<SignedCheckpoint> all = verified(files, key == null ? generations::keyOf : key::forOrigin);
         SealFolder folder = generations.withSaltOf(all.get(0).origin());
         if (all.stream()
                 .anyMatch(each -> generations.withSaltOf(each.origin()).state().saltCheck()
@@ -32,16 +30,13 @@ public record Checkpoints(List<SignedCheckpoint> all, byte[] salt, SealFolder fo
             throw new SealException(
                     "the checkpoints are of generations with different salts: check each generation separately");
         }
-        if (folder.state().saltCheck() != SealState.checkOf(folder.salt())) {
-            throw new SealException(folder.path().resolve(SealFolder.SALT) + " is not the salt of this seal");
-        }
-        folder.key().verify(folder.checkpoint());
+        folder.verify();
         return new Checkpoints(all, folder.salt(), folder);
     }
 
-    public static Checkpoints read(Path publicKey, Path salt, List<Path> files) {
-        SealKey key = SealText.read(publicKey, SealKey::parse);
-        return new Checkpoints(verified(files, origin -> key), SealFolder.readSalt(salt), null);
+    /** Checkpoints of a seal of which only the key and the file of the salt are at hand. */
+    public static Checkpoints withSalt(Path salt, SealKey key, List<Path> files) {
+        return new Checkpoints(verified(files, key::forOrigin), SealFolder.readSalt(salt), null);
     }
 
     /** The checkpoint in a file, which may also be a proof. */

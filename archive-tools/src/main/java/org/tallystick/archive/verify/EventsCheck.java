@@ -39,6 +39,8 @@ final class EventsCheck {
     Genesis genesis;
 
     long events;
+    /** The number of the last event that was read. */
+    long lastSeq;
 
     private final NodeView node;
     private final CheckRun frames;
@@ -111,6 +113,7 @@ final class EventsCheck {
         checkTransaction();
         readEvents(isAnchored ? before.runningHash() : null);
         events += frame.header().count();
+        lastSeq = frame.header().firstSeq() + frame.header().count() - 1;
         parts.wrap(at.buffer(), at.dataOffset(), at.dataLength());
         while (parts.hasNext()) {
             books.onFrame(frame.wrap(parts.next()), this::place);

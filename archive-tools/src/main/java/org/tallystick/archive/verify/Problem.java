@@ -104,6 +104,15 @@ public enum Problem {
             "sealed events are missing",
             "if this is a backup or a node that is behind, name a current node as well. Otherwise the"
                     + " record was truncated or restored after it was signed"),
+    SEAL_KEY_CHANGED(
+            DIFFERENCE,
+            "the record was sealed with another key",
+            "anybody can alter a record and seal it again: keep the folder as evidence. If the operator has announced"
+                    + " a new key, name that one with --public-key"),
+    SEALED_EVENTS_LOST(
+            WARNING,
+            "a restore lost events that had been sealed",
+            "make sure that the operator has announced this restore"),
     TAIL_UNCOMMITTED(
             NOTE,
             "log that is not known to be committed",

@@ -12,7 +12,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.tallystick.archive.backup.Backup;
-import org.tallystick.archive.seal.Checkpoints;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.node.storage.StorageException;
@@ -32,7 +31,7 @@ public final class RecordVerification {
     private final JobProgress progress;
     private final Work work = new Work();
     private boolean takesLastComplete;
-    private Checkpoints checkpoints;
+    private SealEvidence evidence = SealEvidence.NONE;
 
     /** Prepares to verify the folders of nodes or backups, one or more; a quick verification does not replay the log. */
     public RecordVerification(List<Path> folders, boolean isQuick, JobProgress progress) {
@@ -50,9 +49,9 @@ public final class RecordVerification {
         return this;
     }
 
-    /** Also compares each record with the checkpoints of a seal; null for none. */
-    public RecordVerification against(Checkpoints signed) {
-        checkpoints = signed;
+    /** Compares each record with an auditor's seal, key or checkpoints. A backup's own seal needs none of them. */
+    public RecordVerification against(SealEvidence kept) {
+        evidence = kept;
         return this;
     }
 
@@ -64,20 +63,19 @@ public final class RecordVerification {
         long beganNs = System.nanoTime();
         int threads = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
         ExecutorService executor = Executors.newFixedThreadPool(threads, Daemons.named("verification"));
-        try {
+        try (SealExamination seals = new SealExamination()) {
             List<NodeExamination> nodes = folders.stream()
                     .map(folder -> new NodeExamination(open(folder), work))
                     .toList();
             runAll(nodes.stream().flatMap(node -> node.summing().stream()).toList(), executor);
             runAll(nodes.stream().flatMap(node -> node.reading().stream()).toList(), executor);
-            List<SealCheck> seal = checkpoints == null ? List.of() : List.of(new SealCheck(checkpoints, nodes, work));
-            List<Runnable> tasks = new ArrayList<>(seal);
+            List<Runnable> tasks = seals.plan(evidence, nodes, work);
             nodes.forEach(node -> tasks.addAll(node.replaying(isQuick)));
             List<CheckRun> across = nodes.size() > 1 ? new NodesComparison().run(nodes, work, tasks) : List.of();
             runAll(tasks, executor);
             progress.onProgress("verifying", "bytes", work.planned(), work.planned());
             nodes.forEach(NodeExamination::finish);
-            seal.forEach(SealCheck::finish);
+            seals.finish();
             return report(nodes, across, System.nanoTime() - beganNs);
         } finally {
             work.cancel();

@@ -29,11 +29,16 @@ import org.tallystick.node.storage.StorageException;
  * tree of another record that has the older events, or else the hashes in the seal's folder.
  */
 final class SealCheck implements Runnable {
-    private static final String NAME = "seal";
-    private static final Place PLACE = Place.in(Parts.EVENTS, null);
+    static final String NAME = "seal";
+    static final Place PLACE = Place.in(Parts.EVENTS, null);
 
     private final Checkpoints checkpoints;
     private final Work work;
+
+    /** Knows the restores among the purged events; null without a seal's folder. */
+    private final SealFolder newest;
+
+    private final Source source;
     private final List<Reading> readings = new ArrayList<>();
 
     /** The trees that end where purged records begin, by their sizes. */
@@ -41,12 +46,37 @@ final class SealCheck implements Runnable {
 
     private record Start(GrowingTree tree, List<SealedRestore> restores) {}
 
-    SealCheck(Checkpoints checkpoints, List<NodeExamination> nodes, Work work) {
+    /** Where the checkpoints come from. */
+    private enum Source {
+        AUDITOR,
+        CURRENT_GENERATION,
+        EARLIER_GENERATION
+    }
+
+    private SealCheck(
+            Checkpoints checkpoints, Source source, SealFolder newest, List<NodeExamination> nodes, Work work) {
         this.checkpoints = checkpoints;
+        this.source = source;
+        this.newest = newest;
         this.work = work;
         nodes.forEach(node -> readings.add(new Reading(node)));
         readings.sort(Comparator.comparingLong(reading -> reading.before));
         readings.forEach(reading -> work.plan(reading.length));
+    }
+
+    /** Checks the checkpoints that an auditor has kept. */
+    static SealCheck ofKept(Checkpoints kept, List<NodeExamination> nodes, Work work) {
+        return new SealCheck(kept, Source.AUDITOR, kept.folder(), nodes, work);
+    }
+
+    /** Checks the last checkpoint of one generation of a seal, which may be the current one. */
+    static SealCheck ofGeneration(SealFolder generation, SealFolder current, List<NodeExamination> nodes, Work work) {
+        return new SealCheck(
+                new Checkpoints(List.of(generation.checkpoint()), generation.salt(), generation),
+                generation.equals(current) ? Source.CURRENT_GENERATION : Source.EARLIER_GENERATION,
+                current,
+                nodes,
+                work);
     }
 
     @Override
@@ -56,6 +86,13 @@ final class SealCheck implements Runnable {
         for (Reading reading : readings) {
             reading.conclude(reading.lastSeq == longest.lastSeq);
         }
+    }
+
+    /** The restores that the records have before the end of the last checkpoint. */
+    List<SealedRestore> restores() {
+        return readings.stream()
+                .flatMap(reading -> reading.leaves.restores().stream())
+                .toList();
     }
 
     /** Adds its results to those of the nodes. */
@@ -102,9 +139,9 @@ final class SealCheck implements Runnable {
                     checkpoints.salt(),
                     starts.containsKey(before)
                             ? starts.get(before).restores()
-                            : tree == null || before == 0
+                            : newest == null
                                     ? List.of()
-                                    : checkpoints.folder().state().restoresBefore(treeStart + 1));
+                                    : newest.state().restoresBefore((tree == null ? before : treeStart) + 1));
             sureSeq = treeStart;
             while (next < checkpoints.all().size()
                     && checkpoints.all().get(next).size() <= treeStart) {
@@ -178,7 +215,7 @@ final class SealCheck implements Runnable {
                     .filter(each -> each.generation() > generation)
                     .findFirst();
             restore.ifPresent(first -> run.find(
-                    Problem.SEALED_EVENTS_MISSING,
+                    source == Source.EARLIER_GENERATION ? Problem.SEALED_EVENTS_LOST : Problem.SEALED_EVENTS_MISSING,
                     PLACE,
                     first.text(),
                     Text.of("%,d events of generation %d, as the checkpoint has", checkpoint.size(), generation)));
@@ -212,10 +249,24 @@ final class SealCheck implements Runnable {
                 run.partly("the events up to %,d were not compared with the seal, because of a purge", treeStart);
             }
             run.detail(
-                    "%d of %d checkpoints match%s",
+                    "%d of %d checkpoints match%s%s",
                     matched,
                     checkpoints.all().size(),
-                    matched == 0 ? "" : Text.of(", events %,d to %,d", treeStart + 1, sureSeq));
+                    sureSeq == treeStart || matched == 0 && source == Source.AUDITOR
+                            ? ""
+                            : Text.of(", events %,d to %,d", treeStart + 1, sureSeq),
+                    switch (source) {
+                        case AUDITOR -> ", of those that you named";
+                        case EARLIER_GENERATION ->
+                            ", of the earlier " + checkpoints.all().get(0).origin();
+                        case CURRENT_GENERATION -> "; " + unsealedTail();
+                    });
+        }
+
+        private String unsealedTail() {
+            long sealed = checkpoints.lastSize();
+            long end = node.events == null ? 0 : node.events.lastSeq;
+            return end > sealed ? Text.of("unsealed tail: events %,d to %,d", sealed + 1, end) : "no unsealed tail";
         }
     }
 }

@@ -19,6 +19,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -33,9 +36,12 @@ import org.tallystick.archive.purge.PurgeJob;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.archive.source.Text;
 import org.tallystick.archive.verify.RecordVerification;
 import org.tallystick.archive.verify.ReportText;
+import org.tallystick.archive.verify.SealEvidence;
 import org.tallystick.client.seal.Leaves.Part;
+import org.tallystick.client.seal.SealKey;
 import org.tallystick.client.seal.SignedCheckpoint;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.types.ClockMode;
@@ -263,11 +269,72 @@ final class RestoredSealTest {
         assertTrue(verify(day(300, 100).writeTo(folder.resolve("old")), lost).contains("1 of 1 checkpoints match"));
     }
 
+    @Test
+    void shouldFindAChangedKeyThatNoRestoreExplains() throws IOException {
+        SealKey first = seal("seal", day(100, 100)).key();
+        key = folder.resolve("other.key");
+        SigningKey.generate().write(key);
+        SealKey second = seal(new SealTerms(folder.resolve("seal"), key, null, 2), null, List.of(), day(200, 100))
+                .key();
+        Path node = day(200, 100).writeTo(folder.resolve("node"));
+
+        assertTrue(verify(node).contains("(seal-key-changed)"));
+        assertTrue(verify(node, first).contains("(seal-key-changed)"));
+        assertEquals(List.of(), sealFindings(verify(node, second)));
+    }
+
+    @Test
+    void shouldFindAnAlteredRecordThatWasSealedAgain() throws IOException {
+        SealKey kept = seal("seal", day(100, 100)).key();
+        Path node = day(100, 101).writeTo(folder.resolve("node"));
+        seal(new SealTerms(folder.resolve("seal"), key, null, 2), null, List.of(), day(100, 101));
+        assertTrue(verify(node).contains("(seal-broken)"));
+
+        IoUtil.delete(folder.resolve("seal/generation-1").toFile(), false);
+        assertEquals(List.of(), sealFindings(verify(node)));
+        assertTrue(verify(node, kept).contains("no generation of the seal has your key"));
+    }
+
+    @Test
+    void shouldTakeANewKeyAfterARestoreAndWarnOfTheEventsThatItLost() throws IOException {
+        key = null;
+        SealKey kept = seal("seal", day(300, 100)).key();
+        Files.delete(folder.resolve("seal/signing.key"));
+        Scenario day = restored(day(150, 100), 1, 600);
+        SealFolder seal = seal("seal", day);
+        long sealed = seal.state().size();
+
+        String report = verify(day.timer(100).writeTo(folder.resolve("node")), kept);
+
+        assertEquals(List.of("(sealed-events-lost)"), sealFindings(report));
+        assertTrue(report.contains(seal.key().text().strip() + " (NOT yours)"), report);
+        assertTrue(report.contains(Text.of("unsealed tail: events %,d to %,d", sealed + 1, day.lastEvent())), report);
+        assertTrue(verify(restored(day(150, 101), 1, 600).writeTo(folder.resolve("altered")), kept)
+                .contains("the events 1 to 256 give another hash"));
+    }
+
+    /** A scenario's directory lacks a node's small files, so its verdict is never clean. */
+    private static List<String> sealFindings(String report) {
+        return Pattern.compile("\\(seal[a-z-]+\\)")
+                .matcher(report)
+                .results()
+                .map(MatchResult::group)
+                .toList();
+    }
+
     private String verify(Path node, Path... kept) {
+        return verify(node, new SealEvidence(folder.resolve("seal"), null, null, List.of(kept)));
+    }
+
+    private String verify(Path node, SealKey trusted) {
+        return verify(node, new SealEvidence(folder.resolve("seal"), trusted, null, List.of()));
+    }
+
+    private static String verify(Path node, SealEvidence evidence) {
         return String.join(
                 "\n",
                 ReportText.lines(new RecordVerification(List.of(node), true, JobProgress.NONE)
-                        .against(Checkpoints.read(folder.resolve("seal"), List.of(kept)))
+                        .against(evidence)
                         .run()));
     }
 }

@@ -41,6 +41,7 @@ import org.tallystick.archive.verify.Finding;
 import org.tallystick.archive.verify.Problem;
 import org.tallystick.archive.verify.RecordVerification;
 import org.tallystick.archive.verify.ReportText;
+import org.tallystick.archive.verify.SealEvidence;
 import org.tallystick.client.seal.ConsistencyProof;
 import org.tallystick.client.seal.InclusionProof;
 import org.tallystick.client.seal.Leaves;
@@ -240,11 +241,10 @@ final class SealTest {
         StoredNode node = new StoredNode(day(300, 100).writeTo(folder.resolve("node")));
         seal(NodeFolder.open(node.path));
         StoredNode other = new StoredNode(day(300, 101).writeTo(folder.resolve("other")));
-        Checkpoints checkpoints = Checkpoints.read(folder.resolve("seal"), List.of());
         String report = String.join(
                 "\n",
                 ReportText.lines(new RecordVerification(List.of(other.path), true, JobProgress.NONE)
-                        .against(checkpoints)
+                        .against(new SealEvidence(folder.resolve("seal"), null, null, List.of()))
                         .run()));
         assertTrue(report.contains("the events 1 to 256 give another hash"), report);
     }
@@ -252,8 +252,8 @@ final class SealTest {
     /** With the public key and the salt alone, as an auditor has them. */
     private List<Problem> sealProblems(StoredNode node) {
         Path seal = folder.resolve("seal");
-        Checkpoints checkpoints =
-                Checkpoints.read(seal.resolve("public-key"), seal.resolve("salt"), List.of(seal.resolve("checkpoint")));
+        SealEvidence checkpoints = new SealEvidence(
+                null, SealFolder.open(seal).key(), seal.resolve("salt"), List.of(seal.resolve("checkpoint")));
         List<Problem> all = new RecordVerification(List.of(node.path), true, JobProgress.NONE)
                 .against(checkpoints).run().findings().stream()
                         .map(Finding::problem)

@@ -1,19 +1,16 @@
 package org.tallystick.terminal.log;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.agrona.IoUtil;
-import org.tallystick.archive.backup.Backup;
-import org.tallystick.archive.proof.SealFolder;
-import org.tallystick.archive.seal.Checkpoints;
-import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.verify.RecordVerification;
 import org.tallystick.archive.verify.ReportJson;
 import org.tallystick.archive.verify.ReportText;
+import org.tallystick.archive.verify.SealEvidence;
 import org.tallystick.archive.verify.VerifyReport;
+import org.tallystick.client.seal.SealKey;
+import org.tallystick.client.seal.SealText;
 import org.tallystick.node.storage.WholeFile;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
@@ -28,16 +25,17 @@ import picocli.CommandLine.Option;
             "Checks a node's record, and several nodes against each other: every frame and its checksum, log",
             "entries, event chain, snapshots and high-water mark. An engine also runs the log and must give the",
             "recorded events, byte for byte. It balances the ledger from the events, and prints a trial balance.",
+            "A backup is checked against its seal; the report names the key, the sealed events and the unsealed tail.",
             "Names each damage, its place and what to do. A running node is checked up to the last entry",
             "committed when the check began. docs/reference/verification.md lists what it can find."
         },
         exitCodeList = {
             "0:clean; there may be warnings and notes",
-            "1:damage or a difference was found, or a folder cannot be read"
+            "1:damage or a difference was found, or a folder, seal or key cannot be checked"
         },
         footer = {
             "  tally log verify --dir target/c3/node-0 --dir target/c3/node-1 --dir target/c3/node-2",
-            "  tally log verify --dir /backup/node-0 --quick --json report.json"
+            "  tally log verify --dir /backup --public-key public-key --json report.json"
         })
 final class LogVerifyCommand extends TallyCommand {
     @Option(
@@ -58,6 +56,12 @@ final class LogVerifyCommand extends TallyCommand {
     private Path json;
 
     @Option(
+            names = "--public-key",
+            paramLabel = "FILE",
+            description = "Your own copy of the seal's public key. Without it, the key in the seal is taken on trust.")
+    private Path publicKey;
+
+    @Option(
             names = "--checkpoint",
             paramLabel = "FILE",
             arity = "1..*",
@@ -68,55 +72,28 @@ final class LogVerifyCommand extends TallyCommand {
             names = "--seal",
             paramLabel = "DIR",
             description =
-                    "Folder of their seal; default: the one in a backup. Without --checkpoint, its newest one is checked.")
+                    "Folder of the seal; default: the one in a backup. With --checkpoint, only those are checked.")
     private Path seal;
 
-    @Option(names = "--public-key", paramLabel = "FILE", description = "Instead of --seal: the seal's public key.")
-    private Path publicKey;
-
-    @Option(names = "--salt", paramLabel = "FILE", description = "Instead of --seal: the seal's file 'salt'.")
+    @Option(
+            names = "--salt",
+            paramLabel = "FILE",
+            description = "The seal's file 'salt', to check --checkpoint with --public-key where no seal is at hand.")
     private Path salt;
-
-    /** Holds the seal of a backup while it is checked. */
-    private Path scratch;
-
-    private Checkpoints checkpoints() throws IOException {
-        if (seal != null) {
-            check(
-                    publicKey == null && salt == null,
-                    "--seal has the public key and the salt: leave out --public-key and --salt");
-            return Checkpoints.read(seal, checkpointFiles);
-        }
-        boolean isAsked = !checkpointFiles.isEmpty();
-        if (isAsked && publicKey == null && salt == null) {
-            for (Path dir : dirs.stream().filter(Backup::isOne).toList()) {
-                scratch = scratch == null ? Files.createTempDirectory("tally-seal") : scratch;
-                Path copy = scratch.resolve(SealFolder.NAME);
-                if (Backup.open(dir, takesLastComplete, JobProgress.NONE)
-                        .attachments()
-                        .restoreSeal(copy)) {
-                    return Checkpoints.read(copy, checkpointFiles);
-                }
-            }
-        }
-        check(
-                isAsked == (publicKey != null) && isAsked == (salt != null),
-                "--checkpoint needs --seal DIR, a backup that has the seal, or --public-key and --salt; these two need --checkpoint");
-        return isAsked ? Checkpoints.read(publicKey, salt, checkpointFiles) : null;
-    }
 
     @Override
     public Integer call() throws IOException {
+        check(salt == null || seal == null, "--seal has the salt: leave out --salt");
+        check(
+                salt == null || publicKey != null && !checkpointFiles.isEmpty(),
+                "--salt needs --checkpoint and --public-key");
+        SealKey key = publicKey == null ? null : SealText.read(publicKey, SealKey::parse);
         VerifyReport report;
         try (Progress progress = Progress.on(err(), "verifying", "bytes", 0)) {
             report = new RecordVerification(dirs, isQuick, progress)
                     .lastComplete(takesLastComplete)
-                    .against(checkpoints())
+                    .against(new SealEvidence(seal, key, salt, checkpointFiles))
                     .run();
-        } finally {
-            if (scratch != null) {
-                IoUtil.delete(scratch.toFile(), true);
-            }
         }
         sayAll(ReportText.lines(report));
         if (json != null) {

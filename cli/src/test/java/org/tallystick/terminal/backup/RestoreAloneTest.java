@@ -54,6 +54,13 @@ final class RestoreAloneTest {
         Set<String> origins = new HashSet<>(Set.of(stopAndSeal()));
         Files.copy(dir.resolve("c/seal/checkpoint"), dir.resolve("kept"));
         tally("backup create --cluster @/c --to @/b").done();
+        String key = Files.readString(dir.resolve("c/seal/public-key")).strip();
+        tally("log verify --quick --dir @/b").says(key + " (the seal's own", "1 of 1 checkpoints match, events 1 to");
+        tally("log verify --quick --dir @/b --public-key @/c/seal/public-key").says(key + " (yours)");
+        tally("seal run --dir @/b --seal @/again").done();
+        tally("backup create --cluster @/c --seal @/again --to @/forged").done();
+        Typed forged = tally("log verify --quick --dir @/forged --public-key @/c/seal/public-key");
+        assertTrue(forged.fails(1).toString().contains("(seal-key-changed)"), forged::toString);
         String members = members("c");
         Set<Long> backedUp = ids();
         Set<Long> given = new HashSet<>();

@@ -148,6 +148,26 @@ public final class SealFolder {
         return read(HASHES, hashesLength((index + 1 << above) - 1) + (long) above * HASH, HASH);
     }
 
+    /** Throws a {@link SealException} unless its key signed its checkpoint, and its salt and all tiles belong to that. */
+    public void verify() {
+        key().verify(checkpoint());
+        if (state.saltCheck() != SealState.checkOf(salt())) {
+            throw new SealException(path.resolve(SALT) + " is not the salt of this seal");
+        }
+        if (!Arrays.equals(
+                new GrowingTree(state.size(), this::fromTiles, state.openHashes()).root(),
+                checkpoint().root())) {
+            throw new SealException(path.resolve(HASHES) + " does not give the root of the checkpoint");
+        }
+    }
+
+    /** As {@link #stored}, but computed from the hashes of the tiles. */
+    private byte[] fromTiles(int height, long index) {
+        return height == TILE_HEIGHT
+                ? stored(height, index)
+                : new TreeHasher().node(fromTiles(height - 1, 2 * index), fromTiles(height - 1, 2 * index + 1));
+    }
+
     public void requireSealed(long seq) {
         if (seq > state.size()) {
             throw new NoProofException(
