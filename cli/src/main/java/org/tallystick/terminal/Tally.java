@@ -1,5 +1,7 @@
 package org.tallystick.terminal;
 
+import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +30,7 @@ import org.tallystick.terminal.console.HelpLayout;
 import org.tallystick.terminal.console.Interval;
 import org.tallystick.terminal.console.LocalPath;
 import org.tallystick.terminal.console.PlainWriter;
+import org.tallystick.terminal.console.StandardOutput;
 import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.console.TallyVersion;
 import org.tallystick.terminal.console.UsageErrors;
@@ -120,9 +123,21 @@ public final class Tally implements Runnable {
      * @param args the command line
      */
     public static void main(final String[] args) {
+        final StandardOutput output = new StandardOutput();
+        System.setOut(new PrintStream(output, true));
+        final int exitCode = execute(args);
+        final String loss = output.loss();
+        if (loss != null) {
+            System.err.println("tally: cannot write the standard output: " + loss
+                    + ". The output is incomplete; whatever else the command did stays done");
+        }
+        System.exit(loss == null || exitCode != ExitCodes.DONE ? exitCode : ExitCodes.FAILED);
+    }
+
+    private static int execute(final String[] args) {
         if (args.length == 1 && List.of("-V", "--version").contains(args[0])) {
             System.out.println(String.join(System.lineSeparator(), new TallyVersion().getVersion()));
-            return;
+            return ExitCodes.DONE;
         }
         // Otherwise picocli opens every jar in search of Groovy.
         System.setProperty("picocli.disable.closures", "true");
@@ -134,14 +149,17 @@ public final class Tally implements Runnable {
             HostNames.shortenJvmCache();
         }
         final CommandLine command = wantsList ? COMMANDS.outline() : COMMANDS.take(words);
+        // Unlike picocli's own, this writer tells a command that nobody reads any more.
+        command.setOut(new PrintWriter(System.out, true));
         // The commands keep the stream itself for colours and progress, and escape their own text.
         command.setErr(command.getErr());
         System.setErr(PlainWriter.ofErrors(System.err));
         Watchdog.startIfAsked(System.getenv());
         HeapWatch.startFor(command.getCommandName());
         final int exitCode = command.execute(words.toArray(String[]::new));
+        command.getOut().flush();
         ClassArchive.updateAfter(exitCode);
-        System.exit(exitCode);
+        return exitCode;
     }
 
     /** All commands. */

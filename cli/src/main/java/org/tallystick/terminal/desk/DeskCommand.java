@@ -368,7 +368,7 @@ public abstract class DeskCommand extends TallyCommand {
 
     /** Whether the reader of the output has gone, as {@code head} does. */
     protected final boolean isUnread() {
-        return out().checkError() || System.out.checkError();
+        return out().checkError();
     }
 
     /** Checks a text for a field of a message, which would cut it or change its characters. */

@@ -2,6 +2,7 @@ package org.tallystick.perf.rig;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
@@ -16,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
@@ -311,17 +313,18 @@ public final class BenchNotes {
         private RoundFiles() {}
 
         static void write(Path folder, String name, RoundResult result) throws IOException {
-            try (PrintStream out = open(folder.resolve(name + LOG))) {
-                writeLog(out, result);
-            }
-            try (PrintStream out = open(folder.resolve(name + PERCENTILES))) {
-                result.times().outputPercentileDistribution(out, PERCENTILE_TICKS, 1.0);
-            }
+            write(folder.resolve(name + LOG), out -> writeLog(out, result));
+            write(
+                    folder.resolve(name + PERCENTILES),
+                    out -> result.times().outputPercentileDistribution(out, PERCENTILE_TICKS, 1.0));
             Files.writeString(folder.resolve(name + TIMELINE), timeline(result));
         }
 
-        private static PrintStream open(Path file) throws IOException {
-            return new PrintStream(Files.newOutputStream(file), false, StandardCharsets.US_ASCII);
+        /** A PrintStream on the file itself would hide a full disk. */
+        private static void write(Path file, Consumer<PrintStream> content) throws IOException {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            content.accept(new PrintStream(bytes, false, StandardCharsets.US_ASCII));
+            Files.write(file, bytes.toByteArray());
         }
 
         private static void writeLog(PrintStream out, RoundResult result) {
