@@ -51,6 +51,11 @@ public record FolderDiffResult(String first, String second, List<Part> parts, Li
         return parts.stream().allMatch(Part::isSame);
     }
 
+    /** Whether any frame or log entry is the same in both. */
+    public boolean hasCommonPart() {
+        return parts.stream().anyMatch(part -> part.same > 0);
+    }
+
     public List<String> lines() {
         List<String> lines = new ArrayList<>(List.of("first   " + first, "second  " + second));
         parts.forEach(part -> part.addTo(lines));

@@ -61,9 +61,11 @@ public final class StoreCheck {
         try (store) {
             ExportCheckpoint checkpoint = store.openForReading();
             new RecordedEvents(node).check(checkpoint);
-            CompletableFuture<Long> engine = isReplaying && checkpoint.lastSeq() > 0
-                    ? CompletableFuture.supplyAsync(() -> marketHash(checkpoint.logPosition()))
-                    : null;
+            if (checkpoint.lastSeq() == 0) {
+                throw new ExportException(store.name() + " holds no events, so nothing can be compared");
+            }
+            CompletableFuture<Long> engine =
+                    isReplaying ? CompletableFuture.supplyAsync(() -> marketHash(checkpoint.logPosition())) : null;
             compareRows(checkpoint);
             List<CheckReport.Table> tables = compareSums(checkpoint.place().nextSeq());
             CheckReport.Ledger totals = null;

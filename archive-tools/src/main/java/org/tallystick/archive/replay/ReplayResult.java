@@ -74,6 +74,9 @@ public record ReplayResult(
                     "the record ends at %,d, %,d bytes before the node's high-water mark%s",
                     record.end, record.missingBytes, record.damage == null ? "" : ": " + record.damage));
         }
+        if (doubts.isEmpty() && record != null && record.events == 0 && record.framesBefore + record.framesBehind > 0) {
+            doubts.add("nothing could be compared: the record has none of the events that the log gives");
+        }
         if (logDamage != null) {
             doubts.add("the log cannot be read further: " + logDamage);
         } else if (end.logPosition < end.committed

@@ -131,7 +131,7 @@ class FolderDiffTest {
 
         FolderDiffResult result = compare();
 
-        assertTrue(result.isSame(), "as far as both have something");
+        assertTrue(result.isSame() && result.hasCommonPart(), "as far as both have something");
         FolderDiffResult.Part events = part(result, "events");
         assertEquals(at, events.sameEnd());
         assertEquals(0, events.moreOfSecond());

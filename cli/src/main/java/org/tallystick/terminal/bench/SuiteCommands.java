@@ -235,7 +235,7 @@ final class SuiteCommands {
                 "  scripts/tally bench compare target/before target/after",
                 "  scripts/tally bench compare before after --json change.json --fail-on-worse"
             },
-            exitCodeList = {"0:done, whatever changed", "1:it failed, or with --fail-on-worse: a figure is worse"})
+            exitCodeList = {"0:done, whatever changed", "1:nothing could be compared, or --fail-on-worse objects"})
     static final class Compare extends TallyCommand {
         @Parameters(index = "0", paramLabel = "A", description = "Folder of a run or a suite, before.")
         private Path before;
@@ -246,7 +246,10 @@ final class SuiteCommands {
         @Option(names = "--json", paramLabel = "FILE", description = "Also write the figures to this file.")
         private Path json;
 
-        @Option(names = "--fail-on-worse", description = "Exit with 1 if a figure is worse, beyond the noise.")
+        @Option(
+                names = "--fail-on-worse",
+                description =
+                        "Exit with 1 if a figure is worse beyond the noise, or if B lacks the rounds to tell. Both runs need several rounds.")
         private boolean isFailing;
 
         @Override
@@ -264,9 +267,12 @@ final class SuiteCommands {
             if (json != null) {
                 WholeFile.write(json, comparison.json().toPrettyString() + "\n");
             }
-            return isFailing && (comparison.count(BenchComparison.Verdict.WORSE) > 0)
-                    ? ExitCodes.FAILED
-                    : ExitCodes.DONE;
+            List<String> objections = isFailing ? comparison.objections() : List.of();
+            objections.forEach(this::warn);
+            if (!comparison.hasCompared()) {
+                warn("no figure is in both runs, so nothing was compared");
+            }
+            return comparison.hasCompared() && objections.isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
         }
     }
 }

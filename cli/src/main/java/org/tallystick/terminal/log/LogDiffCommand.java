@@ -33,7 +33,10 @@ import picocli.CommandLine.Option;
             "One node and --engine-classpath: another build of the engine runs the log in a separate",
             "process; its events are compared with the recorded ones."
         },
-        exitCodeList = {"0:no difference", "1:a difference, or the job failed; between two points: only if it failed"},
+        exitCodeList = {
+            "0:no difference",
+            "1:a difference, nothing to compare, or the job failed; between two points: only if it failed"
+        },
         footer = {
             "  tally log diff --dir c3/node-0 --dir c3/node-1",
             "  tally log diff --dir node-0 --at 2023-02-07T02:00:00Z --at 2023-02-07T02:05:00Z",
@@ -91,10 +94,14 @@ final class LogDiffCommand extends TallyCommand {
                     "Name two nodes: --dir NODE_DIR --dir NODE_DIR, or one with --at or --engine-classpath");
             if (isByCause) {
                 RunDiffResult runs = RunDiff.compare(nodes.get(0), nodes.get(1), limit, progress);
-                return print(runs.lines(), runs.isSame(), "both runs gave the same results for the same commands");
+                return print(
+                        runs.lines(),
+                        runs.isSame(),
+                        runs.same() > 0,
+                        "both runs gave the same results for the same commands");
             }
             FolderDiffResult folders = FolderDiff.compare(nodes.get(0), nodes.get(1), progress);
-            return print(folders.lines(), folders.isSame(), "their common part is the same");
+            return print(folders.lines(), folders.isSame(), folders.hasCommonPart(), "their common part is the same");
         } finally {
             nodes.forEach(NodeSource::close);
         }
@@ -122,14 +129,15 @@ final class LogDiffCommand extends TallyCommand {
                         "after the end of the record the other engine gives events to %,d causes, not compared",
                         result.behind()));
             }
-            return print(lines, result.diff().isSame(), "the other engine gives the same events");
+            return print(
+                    lines, result.diff().isSame(), result.diff().same() > 0, "the other engine gives the same events");
         }
     }
 
-    private int print(List<String> lines, boolean isSame, String same) {
+    private int print(List<String> lines, boolean isSame, boolean hasCompared, String same) {
         sayAll(lines);
-        say("verdict: %s", isSame ? same : "different");
-        return isSame ? ExitCodes.DONE : ExitCodes.FAILED;
+        say("verdict: %s", !isSame ? "different" : hasCompared ? same : "nothing could be compared");
+        return isSame && hasCompared ? ExitCodes.DONE : ExitCodes.FAILED;
     }
 
     private long place(NodeSource node, String place) {

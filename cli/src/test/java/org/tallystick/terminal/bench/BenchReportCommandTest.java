@@ -98,6 +98,23 @@ final class BenchReportCommandTest {
     }
 
     @Test
+    void shouldNotPassARunWhoseRoundsFailedOrThatHasOtherFigures() throws IOException {
+        Path before = run("before", 100);
+        String text = Files.readString(before.resolve("run.json"));
+        Path after = run("after", 100);
+
+        Files.writeString(after.resolve("run.json"), text.replaceFirst("\"ok\"", "\"FAIL: late\""));
+        assertEquals(ExitCodes.DONE, tally("bench", "compare", before, after, "--fail-on-worse"), err::toString);
+        Files.writeString(after.resolve("run.json"), text.replace("\"ok\"", "\"FAIL: late\""));
+        assertEquals(ExitCodes.FAILED, tally("bench", "compare", before, after, "--fail-on-worse"));
+        Files.writeString(after.resolve("run.json"), text.replace("tallystick", "another"));
+        assertEquals(ExitCodes.FAILED, tally("bench", "compare", before, after));
+
+        assertTrue(err.toString().contains("too few rounds of B succeeded: 1"), err::toString);
+        assertTrue(err.toString().contains("nothing was compared"), err::toString);
+    }
+
+    @Test
     void shouldCallACompareOfOneWrongUsage() {
         assertEquals(ExitCodes.WRONG_USAGE, tally("bench", "compare", dir));
     }

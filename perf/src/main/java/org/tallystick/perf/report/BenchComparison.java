@@ -23,6 +23,8 @@ public final class BenchComparison {
     private final List<String> conditions = new ArrayList<>();
     private final List<String> onlyInOne = new ArrayList<>();
     private final List<Change> changes = new ArrayList<>();
+    private int lacking;
+    private int unread;
 
     /** What became of a figure. */
     public enum Verdict {
@@ -46,6 +48,10 @@ public final class BenchComparison {
     private record Figure(Spread spread, String unit, String relation) {}
 
     private record Change(String name, String unit, Spread before, Spread after, Verdict verdict) {
+        boolean lacksRounds() {
+            return before.isKnown() && !after.isKnown() || before.isRange() && !after.isRange();
+        }
+
         /** NaN where it is not known. */
         double ratio() {
             return before.median() == 0 ? Double.NaN : after.median() / before.median();
@@ -58,6 +64,7 @@ public final class BenchComparison {
         Suite a = Suite.read(before);
         Suite b = Suite.read(after);
         BenchComparison comparison = new BenchComparison();
+        comparison.unread = a.unread().size() + b.unread().size();
         comparison.compareConditions(a, b);
         Map<String, Figure> ofA = figures(a);
         Map<String, Figure> ofB = figures(b);
@@ -65,6 +72,7 @@ public final class BenchComparison {
             Figure other = ofB.remove(name);
             if (other == null) {
                 comparison.onlyInOne.add("only in A: " + name);
+                comparison.lacking += figure.spread.isKnown() ? 1 : 0;
             } else {
                 Verdict verdict = verdict(figure.spread, other.spread, figure.relation);
                 comparison.changes.add(new Change(name, figure.unit, figure.spread, other.spread, verdict));
@@ -165,6 +173,29 @@ public final class BenchComparison {
 
     public long count(Verdict verdict) {
         return changes.stream().filter(change -> change.verdict == verdict).count();
+    }
+
+    /** Whether any figure is known in both. */
+    public boolean hasCompared() {
+        return changes.size() > count(Verdict.FAIL);
+    }
+
+    /** Why B cannot be said to be as good as A; empty if it can. */
+    public List<String> objections() {
+        Map<String, Long> counts = new LinkedHashMap<>();
+        counts.put("figures that are worse", count(Verdict.WORSE));
+        counts.put(
+                "figures of A for which too few rounds of B succeeded",
+                changes.stream().filter(Change::lacksRounds).count());
+        counts.put("figures of A that B lacks", (long) lacking);
+        counts.put("runs that could not be read", (long) unread);
+        if (count(Verdict.NOISE_UNKNOWN) + count(Verdict.FAIL) == changes.size()) {
+            counts.put("figures of one round, whose noise is unknown", count(Verdict.NOISE_UNKNOWN));
+        }
+        return counts.entrySet().stream()
+                .filter(each -> each.getValue() > 0)
+                .map(each -> each.getKey() + ": " + each.getValue())
+                .toList();
     }
 
     /** Headings, then a row for each figure. */
