@@ -68,7 +68,8 @@ public final class ShellCommand extends TallyCommand {
                     Duration.ZERO,
                     () -> terminal == null
                             ? shell.runScript(
-                                    new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())),
+                                    new BufferedReader(new ScriptReader(
+                                            new InputStreamReader(System.in, Charset.defaultCharset()))),
                                     keepsGoing)
                             : prompt(shell, terminal));
         }

@@ -217,10 +217,12 @@ final class FlowCheckCommandTest {
     }
 
     @Test
-    void shouldLetTheEngineJudgeAnInstrumentsFile() throws IOException {
+    void shouldNameTheRowOfASymbolWithASpace() throws IOException {
         Files.writeString(flow, "symbol,price_decimals,tick_size,qty_decimals,lot_size\nBRK B,2,0.01,0,1\n");
 
-        assertHas(check(ExitCodes.FAILED, flow), "the exchange rejected the definition of instrument \"BRK B\"");
+        check(ExitCodes.FAILED, flow);
+
+        assertHas(err.toString(), "row 1, column symbol", "without spaces");
     }
 
     @Test

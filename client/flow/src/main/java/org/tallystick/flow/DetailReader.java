@@ -147,7 +147,7 @@ final class DetailReader {
     private void readStep(FlowRow row) throws FlowFormatException {
         fields.takeOnly(row.action.name(), DetailColumns.OF_STEP);
         if (!NameTable.isName(rows.buffer(), rows.userTextStart(CALENDAR), rows.end(CALENDAR))) {
-            throw rows.unexpected(CALENDAR, "a name of 1 to " + NameTable.MAX_LENGTH + " printable ASCII characters");
+            throw rows.unexpected(CALENDAR, "a name of " + NameTable.RULE);
         }
         if (row.position() > MessageLimits.MAX_STEPS_PER_MESSAGE) {
             throw rows.unexpected(

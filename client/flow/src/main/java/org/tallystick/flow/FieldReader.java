@@ -150,8 +150,7 @@ final class FieldReader {
             return known;
         }
         if (!NameTable.isName(bytes, start, end)) {
-            throw rows.unexpected(
-                    column, "an account name of 1 to " + NameTable.MAX_LENGTH + " printable ASCII characters");
+            throw rows.unexpected(column, "an account name of " + NameTable.RULE);
         }
         return accounts.add(bytes, start, end);
     }

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.schema.CsvText;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -184,7 +185,10 @@ public final class InstrumentsFile {
     private static String symbol(CsvRows rows, Instruments before) throws FlowFormatException {
         String symbol = rows.userText(SYMBOL);
         if (!Instruments.isSymbol(symbol)) {
-            throw rows.unexpected(SYMBOL, "a symbol of 1 to " + NameTable.MAX_LENGTH + " printable ASCII characters");
+            throw rows.unexpected(SYMBOL, "a symbol of " + NameTable.RULE);
+        }
+        if (before.count() == MessageLimits.MAX_INSTRUMENTS) {
+            throw rows.fault("an exchange has at most " + MessageLimits.MAX_INSTRUMENTS + " instruments and assets");
         }
         if (before.find(symbol) >= 0) {
             throw rows.unexpected(SYMBOL, "a new symbol, a row before has it");

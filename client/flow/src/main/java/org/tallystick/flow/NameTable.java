@@ -14,6 +14,9 @@ public final class NameTable {
     /** Greatest length of an account's name or a symbol, in bytes. */
     public static final int MAX_LENGTH = InstrumentDefinitionEncoder.symbolLength();
 
+    /** The rule of {@link #isName}, for messages. */
+    static final String RULE = "1 to " + MAX_LENGTH + " printable ASCII characters without spaces";
+
     private final List<String> names = new ArrayList<>();
     private final Map<ByteBuffer, Integer> indexes = new HashMap<>();
 
@@ -55,10 +58,10 @@ public final class NameTable {
         return names.size() - 1;
     }
 
-    /** Whether a message can carry the text as a name: 1 to {@link #MAX_LENGTH} printable ASCII characters. */
+    /** Whether a message can carry the text as a name: 1 to {@link #MAX_LENGTH} printable ASCII characters, no space. */
     static boolean isName(byte[] text, int start, int end) {
         for (int i = start; i < end; i++) {
-            if (text[i] < ' ' || text[i] > '~') {
+            if (text[i] <= ' ' || text[i] > '~') {
                 return false;
             }
         }

@@ -265,7 +265,8 @@ final class FlowReaderTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '\0', textBlock = """
-                    5,CANCEL,ABC,\u00e4,5,,,,,,,,     | account: "\u00e4" is not an account name of 1 to 24 printable ASCII characters
+                    5,CANCEL,ABC,Desk 1,5,,,,,,,,     | account: "Desk 1" is not an account name of 1 to 24 printable ASCII characters without spaces
+                    5,CANCEL,ABC,\u00e4,5,,,,,,,,     | account: "\u00e4" is not an account name of 1 to 24 printable ASCII characters without spaces
                     5,NEW,ABC,,5,B,,ICO,1,,1,,         | tif: "ICO" is not one of DAY, GTC, GTD, IOC, FOK, AT_THE_OPENING, AT_THE_CLOSE
                     5,NEW,ABC,,5,B,STOP,,1,x,1,,       | stop_price: "x" is not a decimal number like 1808.08
                     5,NEW,ABC,,5,B,,,1,,1,1e2,         | display_qty: "1e2" is not a decimal number like 1808; a spreadsheet or program has shortened it and digits may be lost: save the column with all its digits
@@ -281,7 +282,7 @@ final class FlowReaderTest {
         assertFault(
                 FULL_HEADER + "5,CANCEL,ABC," + "a".repeat(25) + ",5,,,,,,,,",
                 " row 1, column account: \"" + "a".repeat(25)
-                        + "\" is not an account name of 1 to 24 printable ASCII characters");
+                        + "\" is not an account name of 1 to 24 printable ASCII characters without spaces");
     }
 
     @Test

@@ -68,8 +68,8 @@ final class InstrumentsFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '\0', textBlock = """
-                    ,2,0.01,0,1,,,,,        | symbol: empty, must be a symbol of 1 to 24 printable ASCII characters
-                    1234567890123456789012345,2,0.01,0,1,,,,, | symbol: "1234567890123456789012345" is not a symbol of 1 to 24 printable ASCII characters
+                    ,2,0.01,0,1,,,,,        | symbol: empty, must be a symbol of 1 to 24 printable ASCII characters without spaces
+                    1234567890123456789012345,2,0.01,0,1,,,,, | symbol: "1234567890123456789012345" is not a symbol of 1 to 24 printable ASCII characters without spaces
                     OK,2,0.01,0,1,,,,,      | symbol: "OK" is not a new symbol, a row before has it
                     A,19,0.01,0,1,,,,,      | price_decimals: "19" is not a number of decimals, 0 to 18
                     A,2,0.01,x,1,,,,,       | qty_decimals: "x" is not a number of decimals, 0 to 18

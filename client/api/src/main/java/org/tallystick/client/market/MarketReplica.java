@@ -3,8 +3,6 @@ package org.tallystick.client.market;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -52,7 +50,6 @@ import org.tallystick.codecs.types.TradingPhase;
  * <p>It takes every event from the first one on. One thread at a time.
  */
 public final class MarketReplica {
-    private static final Comparator<ReplicaBook> BY_SYMBOL = Comparator.comparing(each -> each.symbol);
 
     private final boolean ordered;
     private final BookChanges journal;
@@ -76,8 +73,7 @@ public final class MarketReplica {
     private final ArrayDeque<ReplicaOrder> unused = new ArrayDeque<>();
     private final Int2ObjectHashMap<ReplicaBook> books = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<String> accountNames = new Int2ObjectHashMap<>();
-    private final List<ReplicaBook> bySymbol = new ArrayList<>();
-    private final List<ReplicaBook> bySymbolView = Collections.unmodifiableList(bySymbol);
+    private final BooksBySymbol bySymbol = new BooksBySymbol();
     private final LedgerReplica ledger = new LedgerReplica();
     /** Each forgets a book or an account that has ended. They wait, because readers look both up when the transaction commits. */
     private final List<Runnable> removals = new ArrayList<>();
@@ -176,7 +172,7 @@ public final class MarketReplica {
                 InstrumentAmendedDecoder event =
                         new InstrumentAmendedDecoder().wrapAndApplyHeader(buffer, offset, header);
                 book(event.instrumentId()).amend(event);
-                bySymbol.sort(BY_SYMBOL);
+                bySymbol.onRename();
                 instrumentChanges++;
             }
             case InstrumentDelistedDecoder.TEMPLATE_ID ->
@@ -412,8 +408,7 @@ public final class MarketReplica {
     private void onInstrument(InstrumentDefinedDecoder event) {
         ReplicaBook book = new ReplicaBook(event, ordered, journal);
         books.put(book.instrumentId, book);
-        bySymbol.add(book);
-        bySymbol.sort(BY_SYMBOL);
+        bySymbol.list(book);
         instrumentChanges++;
     }
 
@@ -422,7 +417,7 @@ public final class MarketReplica {
         book.resting().forEach(this::end);
         book.enter(TradingPhase.CLOSED);
         book.isDelisted = true;
-        bySymbol.remove(book);
+        bySymbol.delist(book);
         instrumentChanges++;
         removals.add(() -> books.remove(book.instrumentId));
     }
@@ -476,7 +471,7 @@ public final class MarketReplica {
 
     /** {@return a view of all books, by symbol} */
     public List<ReplicaBook> books() {
-        return bySymbolView;
+        return bySymbol;
     }
 
     /**

@@ -25,8 +25,9 @@ public final class JsonLines implements AutoCloseable {
     static final JsonFactory JSON =
             JsonFactory.builder().enable(JsonReadFeature.ALLOW_SINGLE_QUOTES).build();
 
-    /** A file with a longer line, in bytes, is refused; a whole order book is one line. */
-    static final int MAX_LINE_LENGTH = 1 << 28;
+    /** A file with a longer line, in bytes, is refused; a whole order book is one line. The line must fit the heap. */
+    static final int MAX_LINE_LENGTH =
+            (int) Math.min(1 << 28, Runtime.getRuntime().maxMemory() / 8);
 
     private static final int MAX_SHOWN = 60;
     private static final int SAMPLE_LINES = 200;
@@ -59,6 +60,9 @@ public final class JsonLines implements AutoCloseable {
     /** What only a line with a message has. Any other line that is no JSON is the recorder's own. */
     private final Pattern marks;
 
+    /** Whether a line that is too long ends the reading with its beginning, and is no fault. */
+    private boolean isSampled;
+
     private int lineStart;
     private long ownLines;
     private FlowFormatException firstOwnLine;
@@ -76,6 +80,7 @@ public final class JsonLines implements AutoCloseable {
     public static String sample(Path path) throws IOException {
         StringBuilder sample = new StringBuilder();
         try (JsonLines lines = new JsonLines(path, Pattern.compile("(?!)"))) {
+            lines.isSampled = true;
             while (lines.row < SAMPLE_LINES && lines.nextLine()) {
                 if (lines.findJson()
                         && lines.text(lines.start, Math.min(lines.end, lines.start + 8))
@@ -121,6 +126,10 @@ public final class JsonLines implements AutoCloseable {
             if (to < limit && kept == 0) {
                 return lineIs(chunk, from, to);
             }
+            if (isSampled && kept + to - from > MAX_LINE_LENGTH) {
+                row = SAMPLE_LINES;
+                return lineIs(joined, 0, chunk.length);
+            }
             kept = join(kept, from, to);
             if (to < limit) {
                 return lineIs(joined, 0, kept);
@@ -141,7 +150,8 @@ public final class JsonLines implements AutoCloseable {
         int length = kept + to - from;
         if (length > MAX_LINE_LENGTH) {
             row++;
-            throw fault("longer than " + MAX_LINE_LENGTH + " bytes, but every message must have a line of its own");
+            throw fault("longer than " + MAX_LINE_LENGTH
+                    + " bytes (256 MiB, or an eighth of the heap), but every message" + " must have a line of its own");
         }
         if (length > joined.length) {
             joined = Arrays.copyOf(joined, Math.max(length, Math.min(2 * joined.length, MAX_LINE_LENGTH)));
