@@ -91,8 +91,49 @@ final class UnevenTakeoverTest {
         reseedBesideAMarkThatNeverRan();
         site.expect(DONE, "order sell 1 ABC at 10 ALL ADMIN --timeout 60");
 
-        TakeoverMark later = markWithId(System.currentTimeMillis());
+        retireByAnotherSiteWithTheSameMark();
+    }
+
+    /** A second takeover from the same copy to the same addresses differs only in the mark of its first start. */
+    private void retireByAnotherSiteWithTheSameMark() throws IOException, InterruptedException {
+        TakeoverMark started = Polling.until(() -> newestMark(0), newest -> newest.id() > mark().id());
+        assertEquals(Optional.of(Verdict.NOT_NEWER), RemoteCluster.present(node(2).member(), started));
+        List<Path> folders =
+                IntStream.range(0, 3).mapToObj(id -> node(id).folder()).toList();
+        TakeoverMark restored = mark();
+
+        stopAll();
+        for (int id = 0; id < folders.size(); id++) {
+            Files.move(folders.get(id), dir.resolve("first-" + id));
+            restore(id, "newer");
+        }
+        assertEquals(restored.id(), mark().id());
+        started.write(node(1).folder());
+        start(0, 1, 2);
+        awaitAll();
+        site.expect(DONE, "cluster open ALL ADMIN --timeout 60");
+        TakeoverMark later = Polling.until(() -> newestMark(0), newest -> newest.id() > started.id());
+
+        stopAll();
+        for (int id = 0; id < folders.size(); id++) {
+            Files.move(folders.get(id), dir.resolve("second-" + id));
+            Files.move(dir.resolve("first-" + id), folders.get(id));
+        }
+        start(0, 1, 2);
+        awaitAll();
         Polling.until(() -> RemoteCluster.present(node(2).member(), later), Optional.of(Verdict.RETIRED)::equals);
+    }
+
+    private void stopAll() throws InterruptedException {
+        for (Process process : processes) {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    private TakeoverMark newestMark(int id) {
+        return TakeoverMark.readAll(node(id).folder(), warning -> {}).values().stream()
+                .max(Comparator.comparingLong(TakeoverMark::id))
+                .orElseThrow();
     }
 
     private void prepareSites() throws IOException {

@@ -1,6 +1,8 @@
 package org.tallystick.node.access;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.DirectBuffer;
@@ -86,7 +88,7 @@ public final class Fence {
         if (mark.clusterId() != clusterId && (clusterId != 0 || isFinal)) {
             return Verdict.OTHER_EXCHANGE;
         }
-        if (mark.id() <= takeoverId || hasNeverRun(mark)) {
+        if (mark.id() <= takeoverId || mark.id() == takeoverRanMs - 1 || mayNotHaveRun(mark)) {
             return Verdict.NOT_NEWER;
         }
         if (!isFinal) {
@@ -101,15 +103,34 @@ public final class Fence {
     }
 
     /**
-     * Whether the mark is that of a member which was restored from another copy of the old site's backup than this site. The id
-     * of such a mark is the time of that copy. A takeover from this site's own backup has an id above its generation. While
-     * that lies in the future, as after a wrong clock, every mark counts, because two open sites are worse than none.
+     * Whether the mark may be that of an own member which was first restored from another copy of the old site's backup. The id
+     * of such a mark is the time of that copy. A site that has really run from it has a later {@link #firstStartOf} too. While
+     * this site's start lies in the future, as after a wrong clock, every mark counts, because two open sites are worse than none.
      */
-    private boolean hasNeverRun(TakeoverMark mark) {
+    private boolean mayNotHaveRun(TakeoverMark mark) {
         return mark.id() < takeoverRanMs
                 && takeoverRanMs <= logTimeMs
                 && members.size() > 1
                 && members.equals(mark.newMembers());
+    }
+
+    /**
+     * The unsigned mark that identifies this site by its first start. Two restores from one copy of a backup to the same
+     * addresses have equal marks, and differ only in this one. Its id lies just below the generation, so members of release
+     * 0.5.0 ignore it too. Empty before the start, after a wrong clock, and for one member, whose takeover's id is unique.
+     */
+    public Optional<TakeoverMark> firstStartOf(TakeoverMark own) {
+        long id = takeoverRanMs - 1;
+        return Optional.of(own)
+                .filter(mark -> isCaughtUp && isOwn(mark) && id > mark.id() && mayNotHaveRun(mark))
+                .map(mark -> new TakeoverMark(
+                        mark.clusterId(),
+                        id,
+                        mark.restoredSeq(),
+                        mark.restoredHash(),
+                        mark.oldMembers(),
+                        mark.newMembers(),
+                        Map.of()));
     }
 
     public boolean isTrusted(TakeoverMark mark) {

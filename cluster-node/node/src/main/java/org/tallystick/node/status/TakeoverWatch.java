@@ -19,6 +19,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.tallystick.codecs.internal.Daemons;
+import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.access.Fence;
@@ -110,6 +111,7 @@ public final class TakeoverWatch implements AutoCloseable {
                     ? TakeoverMark.readAll(note.resolveSibling(Files.readString(note)), this::warn)
                     : Map.of();
             consider(ofBackup);
+            markFirstStart(ofBackup);
         } catch (IOException | InvalidPathException e) {
             warn("cannot read " + note + ": " + e);
         }
@@ -118,6 +120,22 @@ public final class TakeoverWatch implements AutoCloseable {
     private void look() {
         ofNode = TakeoverMark.readAll(config.folder(), this::warn);
         consider(ofNode);
+        markFirstStart(ofNode);
+    }
+
+    /** Writes the mark of this site's first start beside that of its takeover, unless a member has done so. */
+    private void markFirstStart(Map<Path, TakeoverMark> marks) {
+        SigningKey key = config.access().nodeKey();
+        marks.forEach((file, mark) -> fence.firstStartOf(mark)
+                .filter(started -> marks.values().stream().noneMatch(other -> other.id() == started.id()))
+                .filter(started -> key != null && !isClosed && fence.isTrusted(mark))
+                .ifPresent(started -> {
+                    try {
+                        started.signedWith(List.of(key)).write(file.getParent().getParent());
+                    } catch (IOException e) {
+                        warn("cannot write the mark of this site's first start into " + file.getParent());
+                    }
+                }));
     }
 
     private synchronized void consider(Map<Path, TakeoverMark> marks) {
