@@ -54,6 +54,7 @@ public final class BackupWriter implements AutoCloseable {
     private AttachmentSources attached = AttachmentSources.NONE;
     private List<String> problems = List.of();
     private boolean followsRestores;
+    private boolean needsWholeRecord;
     private boolean isSealChecked;
 
     /** The outcome of an incremental backup. */
@@ -129,6 +130,11 @@ public final class BackupWriter implements AutoCloseable {
         followsRestores = true;
     }
 
+    /** Refuses to begin a backup from a node that has purged, because the earlier record should be in a backup. */
+    public void requireWholeRecord() {
+        needsWholeRecord = !Files.exists(folder.path.resolve(BackupFolder.SUPERSEDED));
+    }
+
     /** See {@link Disk#syncInSteps}. */
     void syncInSteps() {
         disk.syncInSteps();
@@ -153,6 +159,14 @@ public final class BackupWriter implements AutoCloseable {
         if (node.log() == null || node.events() == null) {
             return nothingRecorded(node);
         }
+        if (needsWholeRecord
+                && backup == null
+                && node.log().startPosition() + node.events().startPosition() > 0) {
+            throw new StorageException(folder.path + " holds no backup, and " + node.name() + " has purged its oldest"
+                    + " record. Mount the disk of the backup that has it, or put a copy of that backup there. To begin"
+                    + " a backup without that record, run 'tally backup create' once with --new");
+        }
+        needsWholeRecord &= backup == null;
         if (followsRestores && backup != null) {
             followRestore(node, progress);
         }

@@ -189,6 +189,11 @@ public final class SealWriter implements AutoCloseable {
             throw new IllegalStateException(base.resolve(SealFolder.HASHES)
                     + " does not give the root of the last checkpoint. Put back a copy of the whole folder");
         }
+        if (isFromCopy() && isKeyNew) {
+            refusal = files.folder + " has lost its seal and its " + SealFiles.SIGNING_KEY + ". Mount its disk, put the"
+                    + " key back, or name it with --signing-key. If it is lost, begin a new tree with --generation "
+                    + (number + 1);
+        }
         // An operator who once forgot to name the key can return to it.
         if (isFromCopy()
                 || !hasSigned(folder)

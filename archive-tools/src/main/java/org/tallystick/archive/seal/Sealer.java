@@ -47,6 +47,7 @@ public final class Sealer {
     private final SealWriter writer;
     private final Duration patience;
     private final JobProgress progress;
+    private Runnable onFirstCheckpoint = () -> {};
     private final FrameReader frames = new FrameReader(new Events());
     private List<SealSource> backups = List.of();
 
@@ -296,15 +297,21 @@ public final class Sealer {
         }
     }
 
+    /** Sets what runs after the first checkpoint of a new tree. Call it before the sealer runs. */
+    public void onFirstCheckpoint(Runnable listener) {
+        onFirstCheckpoint = listener;
+    }
+
     /** The origin names the cluster, so nothing is signed before its genesis. */
     private void sign() {
         SealState state = writer.state();
         if (isConfirmed && writer.refusal() == null && writer.hasUnsigned() && (state != null || clusterId != 0)) {
             writer.sign(clusterId, place(), logTimeNs);
-            if (state != null
-                    && !state.checkpoint()
-                            .origin()
-                            .equals(writer.state().checkpoint().origin())) {
+            if (state == null) {
+                onFirstCheckpoint.run();
+            } else if (!state.checkpoint()
+                    .origin()
+                    .equals(writer.state().checkpoint().origin())) {
                 announce(state, writer.signed());
             }
             fork = null;

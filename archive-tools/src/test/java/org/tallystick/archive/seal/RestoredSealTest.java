@@ -185,11 +185,14 @@ final class RestoredSealTest {
     @Test
     void shouldContinueACopyInAnEmptyFolder() throws IOException {
         SignedCheckpoint kept = seal("copy", day(100, 100)).checkpoint();
+        seal("before", day(100, 100));
         Path copy = seal("copy", restored(day(200, 100), 1, 5)).path();
         Scenario day = restored(day(200, 100), 1, 300);
 
         SealFolder same = seal(new SealTerms(folder.resolve("same"), key, null, 0), copy, List.of(), purged(day, 500));
-        SealFolder newKey = seal(SealTerms.in(folder.resolve("new")), copy, List.of(), purged(day, 500));
+        SealTerms keyless = SealTerms.in(folder.resolve("new"));
+        assertFails("has lost its seal and its signing.key", () -> seal(keyless, copy, List.of(), purged(day, 500)));
+        SealFolder newKey = seal(keyless, folder.resolve("before"), List.of(), purged(day, 100));
 
         assertEquals(seal("copy", day).checkpoint().text(), same.checkpoint().text());
         assertNotEquals(same.checkpoint().origin(), newKey.checkpoint().origin());

@@ -36,6 +36,7 @@ import org.tallystick.terminal.console.NamedMembers;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.ShardOptions;
 import org.tallystick.terminal.console.TallyCommand;
+import org.tallystick.terminal.venue.KnownStores;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -118,6 +119,12 @@ final class BackupCreateCommand extends TallyCommand {
     private boolean followsRestores;
 
     @Option(
+            names = "--new",
+            description =
+                    "Begin a backup although the cluster had one in that folder, or has purged its oldest record.")
+    private boolean isNew;
+
+    @Option(
             names = "--merge",
             description = "Merge older increments between new ones, so that the number of files follows the data.")
     private boolean merges;
@@ -151,10 +158,18 @@ final class BackupCreateCommand extends TallyCommand {
 
     private ShardFile shards;
 
+    /** Null without the cluster's directory. */
+    private KnownStores known;
+
     @Override
     public Integer call() throws Exception {
         check(follows || interval == null && !pages.isGiven(), "--interval and --metrics need --follow");
         AttachmentSources attached = attached();
+        Path local = localFolder(named());
+        known = local == null ? null : new KnownStores(local);
+        if (known != null && !isNew) {
+            known.checkBackup(local, to, to);
+        }
         try (MarkCourier marks = courier();
                 MetricsPages open = pages.needs(to)
                         .page(PurgeConsent.PAGE, retention::consentText)
@@ -166,6 +181,12 @@ final class BackupCreateCommand extends TallyCommand {
                         : BackupWriter.open(to);
                 Progress progress = progress("copying", "bytes")) {
             writer.attach(attached);
+            if (!isNew) {
+                writer.requireWholeRecord();
+            }
+            if (writer.backup() != null) {
+                noteBackup();
+            }
             if (followsRestores) {
                 writer.followRestores();
             }
@@ -234,6 +255,7 @@ final class BackupCreateCommand extends TallyCommand {
     /** Runs after each finished run, also with {@code --follow}. */
     private void afterRun(Backup backup, BackupWriter.Result result, Progress progress) {
         progress.close();
+        noteBackup();
         Manifest run = backup.manifest();
         say(
                 "increment %d: up to event %,d and %s from %s; read %,d bytes, wrote and verified %,d%s",
@@ -252,6 +274,12 @@ final class BackupCreateCommand extends TallyCommand {
         }
         if (follows) {
             retention.purgeIfDue(backup, progress, line -> say("%s", line));
+        }
+    }
+
+    private void noteBackup() {
+        if (known != null) {
+            known.add(to, this::warn);
         }
     }
 
@@ -304,7 +332,19 @@ final class BackupCreateCommand extends TallyCommand {
         check(
                 follows || retention.seal == null || Files.isDirectory(retention.seal),
                 "--seal " + retention.seal + " is not a directory");
-        Path local = settings != null
+        Path local = localFolder(named);
+        return new AttachmentSources(
+                new SettingFiles(
+                        local,
+                        shards == null ? null : shards.path(),
+                        named != null && named.number() != ExchangeEndpoint.ANY_SHARD),
+                retention.seal == null && local != null ? local.resolve(SealFolder.NAME) : retention.seal,
+                gateway == null && local != null ? SettingFiles.rootOf(local).resolve(SettingFiles.GATEWAY) : gateway);
+    }
+
+    /** The cluster's directory; null if the command line leads to none. */
+    private Path localFolder(ShardFile.Entry named) {
+        return settings != null
                 ? settings
                 : named != null
                         ? named.cluster()
@@ -315,13 +355,6 @@ final class BackupCreateCommand extends TallyCommand {
                                 .map(Path::getParent)
                                 .findFirst()
                                 .orElse(null);
-        return new AttachmentSources(
-                new SettingFiles(
-                        local,
-                        shards == null ? null : shards.path(),
-                        named != null && named.number() != ExchangeEndpoint.ANY_SHARD),
-                retention.seal == null && local != null ? local.resolve(SealFolder.NAME) : retention.seal,
-                gateway == null && local != null ? SettingFiles.rootOf(local).resolve(SettingFiles.GATEWAY) : gateway);
     }
 
     private List<Path> nodeFolders(Path local) {

@@ -33,6 +33,7 @@ import org.tallystick.terminal.console.MetricsPages;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.ServerOptions;
 import org.tallystick.terminal.console.TallyCommand;
+import org.tallystick.terminal.venue.KnownStores;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -205,6 +206,15 @@ final class SealRunCommand extends TallyCommand {
                 }
             }
         }
+        if (generation == null && options.local() != null && knownStores().has(options.folder())) {
+            throw new IllegalStateException("the seal in " + options.folder() + " is missing, and no backup has a copy."
+                    + " Mount its disk, put a copy back, or name a backup with --backup. To seal again from event 1,"
+                    + " run 'tally seal run' once with --generation 1 and its --signing-key");
+        }
+    }
+
+    private KnownStores knownStores() {
+        return new KnownStores(options.local().folder());
     }
 
     private static List<SealSource> folders(List<Path> dirs) {
@@ -218,6 +228,13 @@ final class SealRunCommand extends TallyCommand {
             Progress progress = progress("sealing", "events");
             long before = writer.state() == null ? 0 : writer.state().size();
             Sealer sealer = new Sealer(writer, Duration.ofSeconds(timeout), progress);
+            if (options.local() != null) {
+                Runnable note = () -> knownStores().add(terms.folder(), this::warn);
+                sealer.onFirstCheckpoint(note);
+                if (before > 0) {
+                    note.run();
+                }
+            }
             StreamLag lag = new StreamLag(Clock.systemUTC());
             pages.metrics(() -> metrics(sealer.status(), lag));
             pages.readiness(sealer::obstacle);

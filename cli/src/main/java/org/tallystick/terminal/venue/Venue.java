@@ -200,6 +200,13 @@ final class Venue {
         return Files.exists(folder(shard).resolve(BEGUN)) || hasBackup(shard);
     }
 
+    /** Null unless this host exports to a file. */
+    Path exportFile() {
+        return runsHere(PartKind.EXPORT) && file.exportFile() != null
+                ? folder.resolve(file.exportFile()).normalize()
+                : null;
+    }
+
     Path seal(int shard) {
         return folder(shard).resolve(SealFolder.NAME);
     }

@@ -44,7 +44,7 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:every part is ready, or this host waits for the others",
-            "1:a part is not, and the end of its log is shown; another site has taken over; or a restart would lose the majority",
+            "1:a part is not, and the end of its log is shown; the nodes' data or the backup is missing; another site has taken over; or a restart would lose the majority",
             "2:the file is wrong or unlike another host's, or a port is taken; nothing was changed"
         },
         footer = {"  tally venue up", "  tally venue up --restart http"})
@@ -98,6 +98,9 @@ final class VenueUpCommand extends VenueJob {
             }
             return locked(() -> {
                 int exitCode = awaitsHosts ? startParts(desk) : apply(desk);
+                if (venue.exportFile() != null && Files.exists(venue.exportFile())) {
+                    new KnownStores(venue.folder).add(venue.exportFile(), this::warn);
+                }
                 VenueKeys keys = new VenueKeys(venue);
                 if (exitCode == ExitCodes.DONE && !Waiting.until(Duration.ofSeconds(timeout), keys::hasSealKeys)) {
                     warn(keys.folder() + " lacks the key of a seal that has not signed yet: repeat " + command("up"));
@@ -142,6 +145,7 @@ final class VenueUpCommand extends VenueJob {
         } else {
             checks.checkRecordExists();
         }
+        new KnownStores(venue.folder).check(venue, readApplied());
         return warnings;
     }
 
@@ -161,6 +165,7 @@ final class VenueUpCommand extends VenueJob {
             new OtherHosts(venue).takeTurn(dueNodes, Duration.ofSeconds(timeout), this::report);
         }
         VenueFile before = readApplied().file;
+        new KnownStores(venue.folder).create();
         nodes.prepare();
         venue.file.changesSince(before).forEach(this::report);
         AtomicFile.ownerOnly(venue.folder.resolve(Venue.APPLIED))
