@@ -216,7 +216,7 @@ class Trial:
         try:
             self._release.tally(*order)
         except TrialError as failure:
-            require("closed after a takeover" in str(failure), str(failure))
+            require("closed after a restore" in str(failure), str(failure))
         else:
             raise TrialError("the market was open after the takeover")
         self._release.tally("cluster", "open")

@@ -161,7 +161,7 @@ backup:
 restore:
   # A name that no earlier restore had, such as march-1. Empty for no restore.
   id: ""
-  # Starts with the market closed, and fences the old site. To practise, add --drill to extraArgs.
+  # Also fences the old site. Leave it off to practise.
   takeOver: false
   # A ReadWriteMany claim with the directory `backup`. {shard} stands for the shard's number. Empty for the release's own.
   claim: ""

@@ -364,7 +364,7 @@ groups:
         expr: max by (namespace, exchange, shard) (tallystick_site_state + tallystick_site_fenced) > 0
         for: 1m
         labels: {severity: critical}
-        annotations: {summary: "This site is closed after a takeover, or another has taken over. 'tally cluster status' says which."}
+        annotations: {summary: "This site is closed after a restore, or another has taken over. 'tally cluster status' says which."}
       - alert: TallystickLeaderNotAtPreferredSite
         expr: min by (namespace, exchange, shard) (tallystick_leader_at_preferred_site) == 0
         for: 15m

@@ -328,7 +328,7 @@
       <validValue name="OTHER_GENERATION" description="A shard was restored after the command was prepared" sinceVersion="3">181</validValue>
       <validValue name="CLOCK_NOT_AHEAD" description="Engine time is not ahead of the clock" sinceVersion="3">179</validValue>
         <validValue name="LOSS_UNPAID" description="The trade cannot be busted, because one of its accounts has since left a loss unpaid" sinceVersion="4">182</validValue>
-        <validValue name="SITE_CLOSED" description="The exchange has moved to another site, and is closed until an operator opens it" sinceVersion="4">183</validValue>
+        <validValue name="SITE_CLOSED" description="The exchange was restored from a backup, and is closed until an operator opens it" sinceVersion="4">183</validValue>
         <validValue name="SITE_RETIRED" description="Another site has taken over the exchange. This one can only be read" sinceVersion="4">184</validValue>
         <validValue name="MMP_FROZEN" description="Market maker protection was triggered. Reset it, or wait until its freeze ends" sinceVersion="4">185</validValue>
         <validValue name="UNKNOWN_MMP" description="The account has no market maker protection for this instrument or group" sinceVersion="4">186</validValue>
@@ -619,7 +619,7 @@
 
     <enum name="SiteState" encodingType="uint8" description="Whether a cluster may run the exchange">
         <validValue name="OPEN" description="It trades and pays">0</validValue>
-        <validValue name="CLOSED" description="It has taken over, and waits for the operator">1</validValue>
+        <validValue name="CLOSED" description="It was restored, and waits for the operator">1</validValue>
         <validValue name="OPENING" description="It is cancelling the restored orders, and opens after the last">2</validValue>
         <validValue name="RETIRED" description="Another has taken over">3</validValue>
     </enum>

@@ -785,7 +785,7 @@
     <field name="previousTime" id="6422" type="TimeNs"/>
   </sbe:message>
 
-    <sbe:message name="SiteStateChanged" id="570" sinceVersion="4" description="This cluster has taken over, is opening, has opened or was retired. Occurs under all versions of the rules">
+    <sbe:message name="SiteStateChanged" id="570" sinceVersion="4" description="This cluster is closed after a restore, is opening, has opened or was retired. Occurs under all versions of the rules">
         <field name="takeoverId" id="6800" type="Count" description="Of the latest takeover in this history, 0 for none. With RETIRED, of the one that retires it"/>
         <field name="restoredSeq" id="6801" type="Count" description="With CLOSED and RETIRED, the last event that the new site has restored; else 0"/>
         <field name="siteState" id="6802" type="SiteState"/>

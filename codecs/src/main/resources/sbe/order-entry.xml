@@ -1379,7 +1379,7 @@
         <field name="requestText" id="5201" type="ClOrdText"/>
     </sbe:message>
 
-    <sbe:message name="OpenRequest" id="54" sinceVersion="4" description="Client: an operator opens the market after a takeover. Not sequenced, and valid under all versions of the rules. Answered by OpenAck, or by MessageReject with NOT_ALLOWED_IN_PHASE if it is open">
+    <sbe:message name="OpenRequest" id="54" sinceVersion="4" description="Client: an operator opens the market after a restore. Not sequenced, and valid under all versions of the rules. Answered by OpenAck, or by MessageReject with NOT_ALLOWED_IN_PHASE if it is open">
         <field name="keepOrders" id="6803" type="uint8" description="1 to keep the restored orders, 0 to cancel them"/>
     </sbe:message>
 

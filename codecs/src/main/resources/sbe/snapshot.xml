@@ -600,7 +600,7 @@
         <field name="contingencyType" id="1" type="ContingencyType"/>
     </sbe:message>
 
-    <sbe:message name="SiteRecord" id="87" sinceVersion="4" description="Only after a takeover or a retirement">
+    <sbe:message name="SiteRecord" id="87" sinceVersion="4" description="Only while the site is not open, or after a takeover">
         <field name="takeoverId" id="6800" type="Count" description="Of the latest takeover in this history, 0 for none"/>
         <field name="siteState" id="6802" type="SiteState"/>
     </sbe:message>

@@ -235,7 +235,7 @@ public final class MessageLimits {
     /** Texts that a session can keep with {@code SessionMemo}. */
     public static final int MEMO_SLOTS = 4096;
 
-    /** The high half of the request key with which an operator repeats a lost payment, while the exchange is closed after a takeover. */
+    /** The high half of the request key with which an operator repeats a lost payment, while the exchange is closed after a restore. */
     public static final long REPEATED_PAYMENT_KEY = 0x7265_7065_6174_6564L;
 
     private MessageLimits() {}

@@ -105,7 +105,7 @@ const REASONS = {
   FINAL_PRICE: "its instrument has expired",
   AMENDED: "it does not fit the new terms of its instrument",
   DELISTED: "its instrument was delisted",
-  TAKEOVER: "the exchange moved to another site",
+  TAKEOVER: "the exchange was restored from a backup",
   MMP_TRIGGERED: "your market maker protection reached a limit",
   MMP_FROZEN: "your market maker protection is frozen after a trigger",
   FROZEN: "your money is frozen",

@@ -66,13 +66,25 @@ public final class Restore {
     }
 
     /**
-     * No member can start before all have their copy: empty members could elect a leader without data.
+     * Restores an exchange that starts closed, until an operator opens it. No member can start before all have their copy:
+     * empty members could elect a leader without data.
      *
      * @param isShard whether the cluster is one of several shards. It goes into the log, so it must be the same for all members
      */
     public static void run(List<NodeConfig> members, RecordSpan span, boolean isShard, JobProgress progress)
             throws IOException {
-        run(members, span, isShard, Generations.PLAIN_RESTORE, progress);
+        // Closing a retired site would let an operator open it beside its successor.
+        run(members, span, isShard, endsRetired(span) ? Generations.PLAIN_RESTORE : Generations.NO_TAKEOVER, progress);
+    }
+
+    private static boolean endsRetired(RecordSpan span) {
+        try {
+            SiteHistory.Retirement retirement = new SiteHistory(span.source()).retirement;
+            return retirement != null && retirement.seq() <= span.eventsTo().eventSeq();
+        } catch (StorageException e) {
+            // The damage may lie after the restore point. The restore itself checks what it copies.
+            return false;
+        }
     }
 
     /** The same for a takeover, whose id must also be the same for all members. */

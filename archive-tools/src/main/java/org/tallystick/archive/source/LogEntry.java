@@ -84,15 +84,15 @@ public final class LogEntry {
         takeoverId = takeover;
     }
 
-    /** Of a restore: {@code TAKEOVER} and its id, {@code DRILL}, or null for a plain one. */
+    /** Of a restore: {@code TAKEOVER} and its id, {@code CLOSED}, or null if it kept the state of the site. */
     public String takeoverText() {
         if (takeoverId == Generations.PLAIN_RESTORE) {
             return null;
         }
-        return takeoverId == Generations.DRILL ? "DRILL" : "TAKEOVER " + takeoverId;
+        return takeoverId == Generations.NO_TAKEOVER ? "CLOSED" : "TAKEOVER " + takeoverId;
     }
 
-    /** Of a restore; {@link Generations#PLAIN_RESTORE} unless it was a takeover. */
+    /** Of a restore; positive only for a takeover. */
     public long takeoverId() {
         return takeoverId;
     }

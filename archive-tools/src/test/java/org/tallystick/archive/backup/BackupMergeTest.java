@@ -36,6 +36,7 @@ import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.verify.RecordVerification;
 import org.tallystick.archive.verify.ReportText;
 import org.tallystick.archive.verify.VerifyReport;
+import org.tallystick.engine.session.Generations;
 import org.tallystick.node.storage.StorageException;
 import org.tallystick.testing.TestFiles;
 import org.tallystick.testing.TestJvm;
@@ -197,6 +198,8 @@ final class BackupMergeTest {
         Restore.run(
                 List.of(TestNode.config(restored)),
                 RecordSpan.of(merged, position, new Bound("all", 0, 0), NONE),
+                false,
+                Generations.PLAIN_RESTORE,
                 NONE);
         try (TestNode node = TestNode.start(restored)) {
             node.join().bid(5000, 10);

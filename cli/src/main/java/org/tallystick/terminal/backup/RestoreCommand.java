@@ -37,7 +37,8 @@ import picocli.CommandLine.Option;
         description = {
             "Fills the empty folders of all nodes from a backup, and brings back settings and seal.",
             "For the loss of all nodes; for the loss of one, see 'tally cluster reseed'. It verifies the backup",
-            "first, says what is lost, and overwrites no data. If it is interrupted, repeat it."
+            "first, says what is lost, and overwrites no data. If it is interrupted, repeat it.",
+            "The market starts closed, until 'tally cluster open'."
         },
         exitCodeList = {
             "0:restored",
@@ -182,7 +183,7 @@ final class RestoreCommand extends TallyCommand {
         if (restore.isShard()) {
             next.add(RestorePlan.reconcileAdvice(isInShards ? "--cluster " + root : "--shard-file FILE"));
         }
-        next.addAll(options.openAdvice(isVenue ? "venue" : "cluster", "--dir " + root));
+        next.addAll(RestoreOptions.openAdvice(isVenue ? "venue" : "cluster", "--dir " + root));
         if (!isVenue && plan.saved.files.containsKey(VenueFolder.FILE)) {
             next.add("this is the backup of a venue: 'tally venue restore' also brings back its other parts");
         }
@@ -215,7 +216,7 @@ final class RestoreCommand extends TallyCommand {
         if (plan.isShard()) {
             next.add(RestorePlan.reconcileAdvice("--shard-file FILE"));
         }
-        next.addAll(options.openAdvice("cluster", "--members MEMBERS --key admin.key"));
+        next.addAll(RestoreOptions.openAdvice("cluster", "--members MEMBERS --key admin.key"));
         if (!plan.backup.attachments().seals().isEmpty()) {
             next.add(
                     "if the seal's directory is lost too, get it with 'tally backup extract' before the sealer starts");

@@ -62,13 +62,10 @@ public final class RestoreOptions extends SharedOptions {
     @Option(names = "--dry-run", description = "Verify, and say what would be restored and lost. Write nothing.")
     public boolean isDryRun;
 
-    @Option(
-            names = "--take-over",
-            description =
-                    "After the loss of a site: start closed, until the command 'open', and retire the old site forever.")
+    @Option(names = "--take-over", description = "After the loss of a site: also retire the old site forever.")
     public boolean takesOver;
 
-    @Option(names = "--drill", description = "With --take-over: practise. It starts closed, and retires nobody.")
+    @Option(names = "--drill", description = "Practise: retire nobody, and give a venue its own backup and export.")
     public boolean isDrill;
 
     @Option(names = "--force", description = "With --take-over: even if the old site is running, and has a leader.")
@@ -95,17 +92,15 @@ public final class RestoreOptions extends SharedOptions {
         return moreOldMembers == null ? List.of() : Member.parse(moreOldMembers);
     }
 
-    /** The last step of a takeover; the arguments follow the command. */
-    public List<String> openAdvice(String group, String arguments) {
-        return takesOver
-                ? List.of(
-                        "then: repeat the lost revocations and payments, withdrawals with --repeat",
-                        "last: tally " + group + " open " + arguments)
-                : List.of();
+    /** The last steps of a restore; the arguments follow the command. */
+    public static List<String> openAdvice(String group, String arguments) {
+        return List.of(
+                "then: the market starts closed. Repeat the lost revocations and payments, withdrawals with --repeat",
+                "last: tally " + group + " open " + arguments
+                        + "   # cancels the restored orders, unless --keep-orders");
     }
 
     public void checkUsage() {
-        check(takesOver || !isDrill, "--drill needs --take-over");
         check(
                 fences() || !isForced && signWith == null && moreOldMembers == null,
                 "--force, --sign-with and --old-members need --take-over, without --drill");

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.tallystick.archive.restore.Restore;
 import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.codecs.keys.SigningKey;
-import org.tallystick.engine.session.Generations;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.access.Fence;
@@ -90,11 +89,10 @@ final class Takeover {
                             + ". Nothing was written. Repeat it with --take-over and without --drill, or restore into another directory");
         }
         if (options.isDrill) {
-            plan.notes.add("drill: it starts closed, and the live site is left alone");
+            plan.notes.add("drill: the live site is left alone");
             return;
         }
-        plan.progress.onNotice(
-                "this restore opens the market at its first start, and does not stop the old site. After a disaster, use --take-over");
+        plan.progress.onNotice("this restore does not fence the old site. If that can return, use --take-over");
         marksIn(backups)
                 .filter(mark -> mark.restoredSeq() >= plan.span.eventsTo().eventSeq())
                 .distinct()
@@ -198,20 +196,20 @@ final class Takeover {
         return oldMembers.stream().limit(MOST_CALLED).toList();
     }
 
-    /** Fills the nodes' directories, also for a plain restore. */
+    /** Fills the nodes' directories, also without a takeover. */
     void restore(List<NodeConfig> nodes, boolean isShard) throws IOException {
-        long id = options.isDrill ? Generations.DRILL : Generations.PLAIN_RESTORE;
-        if (options.fences()) {
-            Restore.checkEmpty(nodes.stream().map(NodeConfig::folder).toList(), plan.span);
-            TakeoverMark mark = sign(nodes.get(0));
-            for (NodeConfig node : nodes) {
-                Restore.reserve(node.folder());
-                mark.write(node.folder());
-            }
-            fence(mark);
-            id = mark.id();
+        if (!options.fences()) {
+            Restore.run(nodes, plan.span, isShard, plan.progress);
+            return;
         }
-        Restore.run(nodes, plan.span, isShard, id, plan.progress);
+        Restore.checkEmpty(nodes.stream().map(NodeConfig::folder).toList(), plan.span);
+        TakeoverMark mark = sign(nodes.get(0));
+        for (NodeConfig node : nodes) {
+            Restore.reserve(node.folder());
+            mark.write(node.folder());
+        }
+        fence(mark);
+        Restore.run(nodes, plan.span, isShard, mark.id(), plan.progress);
     }
 
     private TakeoverMark sign(NodeConfig node) {
@@ -235,7 +233,7 @@ final class Takeover {
     }
 
     private void fence(TakeoverMark mark) {
-        plan.notes.add("takeover " + mark.id() + ": the exchange starts closed");
+        plan.notes.add("takeover " + mark.id() + ": it fences the old site");
         for (Path backup : backups) {
             try {
                 plan.notes.add("  its mark is " + mark.write(backup));

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "open",
         description = {
-            "Opens the market after a takeover, and cancels the restored orders.",
+            "Opens the market after a restore, and cancels the restored orders.",
             "First repeat the revocations and payments that were lost. It needs an operator's key with admin."
         },
         exitCodeList = {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Keeps each instrument's last price while the exchange is closed after a takeover, to be tried again every second. */
+/** Keeps each instrument's last price while the exchange is closed after a restore, to be tried again every second. */
 final class DeferredPrices {
     private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -22,7 +22,7 @@ final class DeferredPrices {
     void add(String symbol, PriceLine line) {
         if (!hasWarned) {
             hasWarned = true;
-            warnings.accept("the exchange is closed after a takeover; the price feed waits until an operator opens it");
+            warnings.accept("the exchange is closed after a restore; the price feed waits until an operator opens it");
         }
         dueNs = lines.isEmpty() ? System.nanoTime() + PAUSE_NS : dueNs;
         lines.put(symbol, line);

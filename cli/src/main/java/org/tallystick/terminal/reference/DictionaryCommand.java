@@ -124,7 +124,7 @@ public final class DictionaryCommand extends DeskCommand {
                     .type(boolean.class)
                     .initialValue(false)
                     .description(
-                            "The money has already been paid, and a takeover lost the booking. A closed exchange takes no other.")
+                            "The money has already been paid, and a restore lost the booking. A closed exchange takes no other.")
                     .build();
             spec.add(repetition);
         }

@@ -83,7 +83,7 @@ abstract class VenueJob extends TallyCommand {
                         + " lists what the new site lacks.";
             case OPEN -> null;
             default ->
-                "The market is closed after a takeover. Repeat the lost revocations and payments, then run "
+                "The market is closed after a restore. Repeat the lost revocations and payments, then run "
                         + command("open") + ".";
         };
     }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "open",
         description = {
-            "Opens the market after a takeover, and cancels the restored orders.",
+            "Opens the market after a restore, and cancels the restored orders.",
             "First repeat the revocations and payments that were lost. It opens all shards."
         },
         exitCodeList = {"0:it is open, now or already", "1:it is down or retired, or rejected the key", "2:usage error"

@@ -40,6 +40,7 @@ import picocli.CommandLine.Option;
         description = {
             "Brings back a venue, or its lost shards, from the backup and the keys.",
             "It verifies all backups first, says what is lost, and overwrites no data. If it is interrupted, repeat it.",
+            "The market starts closed, until 'tally venue open'.",
             "With hosts, run it on each node's host, from the same copy of the backup."
         },
         exitCodeList = {
@@ -103,7 +104,7 @@ final class VenueRestoreCommand extends VenueJob {
             if (venue.isSharded()) {
                 report(RestorePlan.reconcileAdvice("--cluster " + dir));
             }
-            sayAll(options.openAdvice("venue", "--dir " + dir));
+            sayAll(RestoreOptions.openAdvice("venue", "--dir " + dir));
         }
         return ExitCodes.DONE;
     }

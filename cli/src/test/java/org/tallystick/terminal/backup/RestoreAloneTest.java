@@ -67,11 +67,13 @@ final class RestoreAloneTest {
 
         for (int restore = 0; restore < 2; restore++) {
             delete("c");
-            tally("backup restore --from @/b --cluster @/c").says("every client needs a key");
+            tally("backup restore --from @/b --cluster @/c").says("every client needs a key", "tally cluster open");
             start("c", " --no-feed");
             assertEquals(
                     900, LocalCluster.open(dir.resolve("c")).access().rates().max());
             tally("order buy 1 ABC at 10 --as BOB --members " + members).fails(1, "KEY_REQUIRED");
+            tally("order buy 1 ABC at 10 --as BOB --timeout 60 --cluster @/c").fails(1, "closed after a restore");
+            tally("cluster open --timeout 60 --dir @/c").done();
             trade("c");
             assertTrue(origins.add(stopAndSeal()), origins::toString);
             Set<Long> ids = ids();
@@ -108,6 +110,7 @@ final class RestoreAloneTest {
                     .says("--follow-restores");
             assertEquals(-1, Files.mismatch(dir.resolve("old1/seal/signing.key"), dir.resolve("c/seal/signing.key")));
             start("c", " --no-feed");
+            tally("cluster open --timeout 60 --dir @/c").done();
             trade("c");
             stopAndSeal();
             tally("backup create --cluster @/c --to @/b").fails(1, "--follow-restores");

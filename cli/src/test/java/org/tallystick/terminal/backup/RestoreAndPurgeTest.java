@@ -112,6 +112,9 @@ final class RestoreAndPurgeTest implements SessionListener {
         done("log dump events --limit 1 --out @/first.txt --dir @/c/node-0");
         assertTrue(Files.readString(dir.resolve("first.txt")).contains(" BENCH1 "));
         fails("log export --dir @/c/node-0 --to duckdb:@/store.duckdb", "has purged those before");
+        fails("backup create --cluster @/c --to @/late --retention 1M", "has purged its oldest record");
+        done("backup create --cluster @/c --to @/late --new");
+        done("backup create --cluster @/c --to @/late");
     }
 
     private void keepWhatAnotherBackupLacks(String purge) throws IOException {
@@ -199,6 +202,7 @@ final class RestoreAndPurgeTest implements SessionListener {
         // Members that are restored together start without a comparison, as those of a released build do.
         cluster.nodes().forEach(node -> assertEquals(Optional.empty(), RestorePoint.Note.read(node.folder())));
         done("cluster start --dir @/c");
+        done("cluster open --dir @/c --keep-orders --timeout 60");
         trade(0);
         String hash = RecordsComparison.compare(List.of(cluster.nodes()
                         .get(cluster.awaitLeader(LocalCluster.TIMEOUT))

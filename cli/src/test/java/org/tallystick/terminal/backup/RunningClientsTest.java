@@ -60,6 +60,7 @@ final class RunningClientsTest {
             IoUtil.delete(dir.resolve("c/node-0").toFile(), false);
             run("backup restore --from @/b --cluster @/c");
             run("cluster start --dir @/c");
+            run("cluster open --dir @/c --keep-orders --timeout 60");
 
             try (MarketFeed fresh = new MarketFeed().connect(exchange.publicFeedConfig())) {
                 Polling.await(() -> fresh.generation() > 0, fresh::poll);

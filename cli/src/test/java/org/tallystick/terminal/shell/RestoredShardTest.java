@@ -69,6 +69,8 @@ final class RestoredShardTest {
                 List.of(cluster("start --no-feed"), cluster("status"), tally("money books"), tally("shards check"))) {
             assertTrue((each.out() + each.err()).replaceAll("\\s+", " ").contains(RECONCILE), each::toString);
         }
+        assertRejected("SITE_CLOSED", "money withdraw USD ALICE 900 --shard 0");
+        cluster("open").says("the market is open;", "open already");
         assertRejected("MONEY_HELD", "money withdraw USD ALICE 900 --shard 0");
 
         tally("shards reconcile").says("900.00 USD", "shard 0 has released its money");

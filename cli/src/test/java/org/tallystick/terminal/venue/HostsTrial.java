@@ -265,6 +265,7 @@ public final class HostsTrial {
         machines.on(FIRST, "tally order buy 7 ABC at 10.05 gtc").done();
         machines.follow("## From one machine to three");
         awaitStatus(SECOND);
+        assertEquals("open", siteState(THIRD));
         machines.on(THIRD, "tally order status 1").says("10.05");
     }
 

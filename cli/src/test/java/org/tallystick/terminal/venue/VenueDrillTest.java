@@ -114,6 +114,7 @@ final class VenueDrillTest {
         if (shards > 1) {
             System.out.print(process("shards reconcile --cluster @/v", ""));
         }
+        process("venue open --dir @/v --keep-orders", "");
         tradeOverAllGateways(alice, bob);
         System.out.printf(
                 Locale.ROOT,

@@ -119,8 +119,10 @@ final class VenueLifeTest {
         tally("venue down").done();
         Files.move(dir.resolve("node-0"), dir.resolve("lost"));
         Typed.alone("backup restore --from " + dir.resolve("backup") + " --cluster " + dir)
-                .done();
-        tally("venue up").done();
+                .says("tally venue open");
+        tally("venue up").says("closed after a restore");
+        tally("order buy 1 ABC at 10.05 --as ALICE").fails(1, "closed after a restore");
+        tally("venue open --keep-orders").says("1 restored order kept");
         tally("order status 1 --as ALICE").says("10.05");
 
         String parts = "nodes = 1\nfeeds = 0\nbackup = backup\nseal = on";
@@ -138,6 +140,32 @@ final class VenueLifeTest {
         ClientKey.generate().write(dir.resolve("stranger.key"));
         tally("venue up --key " + dir.resolve("stranger.key")).fails(1, "UNKNOWN_KEY");
         tally("venue status").done();
+    }
+
+    @Test
+    void shouldStartNoNewBackupOrSealInPlaceOfOneThatIsMissing(@TempDir Path disk) throws IOException {
+        String rest = "nodes = 1\nfeeds = 0\nnode.warmUp = off\nseal = on";
+        Path backup = disk.resolve("backup");
+        Path moved = disk.resolve("moved");
+        write(rest, "backup = " + backup);
+        tally("venue up").done();
+        tally("venue down").done();
+        Files.move(backup, moved);
+
+        String create = "backup create --cluster " + dir + " --to " + backup;
+        tally("venue up").fails(1, backup + " is missing", "Mount its disk", "backup create --new");
+        Typed.alone(create + " --follow").fails(1, backup + " is missing");
+        assertFalse(Files.exists(backup));
+        assertEquals(List.of(), PartProcess.all(dir.toRealPath()));
+
+        Files.move(dir.resolve("seal"), disk.resolve("seal"));
+        String seal = "seal run --cluster " + dir;
+        Typed.alone(seal).fails(1, "is missing", "--generation 1");
+        Typed.alone(seal + " --backup " + moved).fails(1, "has lost its seal and its signing.key");
+        write(rest, "backup = " + moved);
+        tally("venue up").done();
+        assertEquals(-1, Files.mismatch(disk.resolve("seal/public-key"), dir.resolve("seal/public-key")));
+        Typed.alone(create + " --new").says("increment 1");
     }
 
     @Test
@@ -227,6 +255,7 @@ final class VenueLifeTest {
         tally("venue restore --from " + dir.resolve("backup")).says("shard 1 has its data", "tally shards reconcile");
         tally("venue up").done();
         tally("shards reconcile").done();
+        tally("venue open").says("the market is open;", "open already");
 
         tally("venue customer ALICE").says("tally_");
         assertEquals(other, status("shard-1-node-0").path("pid"));

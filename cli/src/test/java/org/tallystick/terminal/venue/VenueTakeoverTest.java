@@ -86,8 +86,12 @@ final class VenueTakeoverTest {
         ask(OLD, "book ABC --once").says("10.00");
         tally("venue down --dir @/old").done();
         tally("backup create --dir @/old/node-0 --to @/b").fails(1, "retired");
+        tally("backup create --dir @/old/node-0 --to @/kept").done();
+        tally("backup restore --from @/kept --cluster @/copy").done();
+        tally("log dump commands --dir @/copy/node-0 --out @/copy.txt").done();
+        assertTrue(Files.readString(dir.resolve("copy.txt")).strip().endsWith("RESTORE"), "it stays retired");
 
-        tally("venue up --dir @/new").says("closed after a takeover");
+        tally("venue up --dir @/new").says("closed after a restore");
         assertTrue(tally("venue status --json --dir @/new").out().contains("\"siteState\":\"closed\""));
         assertTrue(buyOverHttp(revoked).body().contains("SITE_CLOSED"));
         assertRejected(NEW, WITHDRAW, "SITE_CLOSED");
@@ -111,7 +115,7 @@ final class VenueTakeoverTest {
         tally(restore(NEW, "offsite") + " --take-over").fails(1, "has a leader", "--drill");
         assertFalse(Files.exists(dir.resolve(NEW)));
         tally(restore("plain", "b")).fails(0, "--take-over");
-        tally(restore("drill", "b") + " --take-over --drill --set backup=off").done();
+        tally(restore("drill", "b") + " --drill --set backup=off").done();
         tally("venue up --dir @/drill").says("closed");
         tally("venue open --dir @/drill --keep-orders").says("kept");
         kill("drill");

@@ -238,6 +238,7 @@ final class LostDirectoriesTest {
         delete("c/node-0");
         tally("backup restore --from @/" + backup).done();
         tally("cluster start").done();
+        tally("cluster open --keep-orders --timeout 60").done();
     }
 
     private String generation() {

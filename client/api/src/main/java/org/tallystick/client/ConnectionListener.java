@@ -22,7 +22,7 @@ public interface ConnectionListener {
     default void onRulesUpgraded(int rulesVersion) {}
 
     /**
-     * The exchange has accepted this connection's request to open after a takeover.
+     * The exchange has accepted this connection's request to open after a restore.
      *
      * @param ack the answer, valid during the call only
      */

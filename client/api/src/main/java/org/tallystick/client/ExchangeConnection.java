@@ -325,7 +325,7 @@ public final class ExchangeConnection implements AutoCloseable {
     }
 
     /**
-     * Opens the market after a takeover; it needs an operator's {@code admin} key. Answered by {@link
+     * Opens the market after a restore; it needs an operator's {@code admin} key. Answered by {@link
      * ConnectionListener#onOpenAck} or {@link ConnectionListener#onConnectionMessageReject}. Repeat it if neither comes.
      *
      * @param keepsOrders false to cancel the restored orders first

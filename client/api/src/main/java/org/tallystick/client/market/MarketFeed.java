@@ -469,7 +469,7 @@ public final class MarketFeed implements AutoCloseable {
         return source instanceof KeyedSource keyed ? keyed.outdatedSite() : state.site.refusal();
     }
 
-    /** {@return whether the site trades, is closed after a takeover, or is retired} */
+    /** {@return whether the site trades, is closed after a restore, or is retired} */
     public SiteState siteState() {
         return state.siteState;
     }

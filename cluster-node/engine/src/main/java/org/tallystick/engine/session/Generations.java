@@ -8,11 +8,11 @@ import java.util.List;
  * each millisecond has 1,000 ids, and a generation begins with those of its own.
  */
 public final class Generations {
-    /** In place of a takeover's id: the exchange opens at once. */
+    /** In place of a takeover's id: the site keeps its state. Releases up to 0.5.0 logged this for an open site too. */
     public static final long PLAIN_RESTORE = -1;
 
     /** In place of a takeover's id: the exchange starts closed, and supersedes no site. */
-    public static final long DRILL = 0;
+    public static final long NO_TAKEOVER = 0;
 
     /** 2026-01-01. Ids of 51 bits last for 71 years from there. */
     private static final long EPOCH_MS = 1_767_225_600_000L;

@@ -72,7 +72,7 @@ public enum NodeCounter {
     DERIVATIVES_STALE(62, "derivatives_stale", "Unexpired derivatives with stale prices, held ones included."),
     PRICES_HELD(63, "prices_held", "Prices that a price guard holds for confirmation."),
     MONEY_HELD(97, "money_held", "1 while a restored shard holds its money, until it is reconciled."),
-    SITE_STATE(220, "site_state", "0 open, 1 closed after a takeover, 2 opening, 3 retired."),
+    SITE_STATE(220, "site_state", "0 open, 1 closed after a restore, 2 opening, 3 retired."),
     SITE_FENCED(221, "site_fenced", "1 while the mark of a takeover keeps commands out, until the site is retired."),
     SHARD_DIFFERENCES(98, "shard_differences", "Differences from lost transfers between shards that are not booked."),
     REFERENCE_RANGES_FORGOTTEN(

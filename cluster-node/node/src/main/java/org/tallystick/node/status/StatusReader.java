@@ -177,7 +177,7 @@ public record StatusReader(int id, CounterValues counters) {
     public static String warningOf(SiteState site) {
         return switch (site) {
             case RETIRED -> "retired: another site has taken over. See 'tally cluster lost'";
-            case CLOSED -> "closed after a takeover, until 'tally venue open' or 'tally cluster open'";
+            case CLOSED -> "closed after a restore, until 'tally venue open' or 'tally cluster open'";
             case OPENING -> "opening: it is cancelling the restored orders";
             default -> null;
         };

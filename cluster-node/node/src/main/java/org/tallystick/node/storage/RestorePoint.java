@@ -105,7 +105,7 @@ public record RestorePoint(
                         clusterId,
                         runningHash,
                         logEnd,
-                        takeoverId > 0 ? ", takeover " + takeoverId : takeoverId == 0 ? ", a drill" : "",
+                        takeoverId > 0 ? ", takeover " + takeoverId : "",
                         isShard ? ", as a shard" : "");
     }
 }

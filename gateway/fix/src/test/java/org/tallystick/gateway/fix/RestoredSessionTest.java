@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,8 +19,12 @@ import org.tallystick.archive.restore.RecordSpan;
 import org.tallystick.archive.restore.Restore;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.ExchangeConnection;
+import org.tallystick.codecs.entry.OpenAckDecoder;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.node.NodeConfig;
+import org.tallystick.testing.Polling;
 
 /** FIX sessions through two restores from one backup. */
 @Tag("slow")
@@ -45,6 +50,7 @@ class RestoredSessionTest {
             try (FixFixture venue = launch(name);
                     RawFixClient lost = venue.client("BOB");
                     RawFixClient alice = venue.client("ALICE")) {
+                open(venue);
                 FixGateway gateway = venue.start();
                 alice.nextOut = 40;
                 lost.nextOut = 40;
@@ -73,7 +79,7 @@ class RestoredSessionTest {
         }
         RecordSpan span = RecordSpan.of(
                 NodeFolder.open(folder.resolve("backup")), Long.MAX_VALUE, new Bound("all", 0, 0), JobProgress.NONE);
-        Restore.run(List.of(NodeConfig.builder(folder.resolve("new")).build()), span, false, 5, JobProgress.NONE);
+        Restore.run(List.of(NodeConfig.builder(folder.resolve("new")).build()), span, JobProgress.NONE);
         try (FixFixture venue = launch("new");
                 RawFixClient alice = venue.client("ALICE")) {
             FixGateway gateway = venue.start();
@@ -90,6 +96,20 @@ class RestoredSessionTest {
             alice.logOn(gateway).send("2", "7=3|16=4");
             alice.expect("35=8|43=Y|150=8|11=a|103=2|17=" + field(rejection, 17));
             alice.expect("35=9|43=Y|11=b|102=2");
+        }
+    }
+
+    private static void open(FixFixture venue) {
+        AtomicBoolean isOpen = new AtomicBoolean();
+        ConnectionListener listener = new ConnectionListener() {
+            @Override
+            public void onOpenAck(OpenAckDecoder ack) {
+                isOpen.set(true);
+            }
+        };
+        try (ExchangeConnection operator = venue.admin().connect("OPERATOR", listener)) {
+            Polling.await(() -> operator.sendOpenRequest(true) > 0, operator::poll);
+            Polling.await(isOpen::get, operator::poll);
         }
     }
 

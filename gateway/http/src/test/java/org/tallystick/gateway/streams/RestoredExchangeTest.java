@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -22,8 +23,11 @@ import org.tallystick.archive.restore.RecordSpan;
 import org.tallystick.archive.restore.Restore;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
+import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.trading.DialogListener;
 import org.tallystick.client.trading.MarketSetup;
+import org.tallystick.codecs.entry.OpenAckDecoder;
 import org.tallystick.connector.ConnectorConfig;
 import org.tallystick.connector.HttpCredentials;
 import org.tallystick.connector.HttpVenue;
@@ -36,6 +40,7 @@ import org.tallystick.gateway.StoppableExchange;
 import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.local.TestPorts;
+import org.tallystick.testing.Polling;
 import org.tallystick.testing.WebClient;
 
 /** A gateway whose exchange is started again at the same address, from its own folder or from a backup. */
@@ -167,8 +172,24 @@ class RestoredExchangeTest {
         assertEquals(listed.header(HISTORY) + " 0", listed.text("restores/0/history", "restores/0/previousHistory"));
         long restoredSeq = Long.parseLong(listed.text("restores/0/restoredSeq"));
         assertTrue(restoredSeq >= orderSeq);
+        assertEquals(409, alice.post(MAKE, order("buy", 8)).status(), "it starts closed");
+        open();
         assertTrue(
                 restoredSeq < alice.post(MAKE, order("buy", 8)).ok().get("seq").asLong());
+    }
+
+    private void open() {
+        AtomicBoolean isOpen = new AtomicBoolean();
+        ConnectionListener listener = new ConnectionListener() {
+            @Override
+            public void onOpenAck(OpenAckDecoder ack) {
+                isOpen.set(true);
+            }
+        };
+        try (ExchangeConnection operator = exchange.connect("OPERATOR", listener)) {
+            Polling.await(() -> operator.sendOpenRequest(true) > 0, operator::poll);
+            Polling.await(isOpen::get, operator::poll);
+        }
     }
 
     private Watcher resumeWithSnapshot(Watcher lost, String... book) {
