@@ -185,7 +185,7 @@ final class LostDirectoriesTest {
         buy(3);
         alone(export + " --until " + Instant.now()).done();
         alone(check).says("clean");
-        tally("backup create --to @/lost").done();
+        tally("backup create --new --to @/lost").done();
 
         restore("b");
         String generation = generation();
