@@ -443,6 +443,7 @@
             <testExcludes>
               <testExclude>%regex[org.tallystick.testing.(?!Seeded|SkipReport|.*Test[.]).*]</testExclude>
               <testExclude>**/TestPorts.java</testExclude>
+              <testExclude>**/KeylessNode.java</testExclude>
             </testExcludes>
             <compilerArgs>
               <arg>-Xlint:all</arg>

@@ -61,8 +61,9 @@ final class HelmChartTest {
                 .at("/properties/node/properties/settings/properties")
                 .fieldNames()
                 .forEachRemaining(keys::add);
-        // The first comes from the pod's label. The second stays at its default, which is true beyond loopback.
-        keys.addAll(List.of("memberId", "requireKeys"));
+        // It comes from the pod's label.
+        keys.add("memberId");
+        keys.removeAll(NodeSettings.RETIRED);
 
         List<String> known =
                 Arrays.stream(NodeSettings.Key.values()).map(key -> key.text).toList();

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.zip.ZipOutputStream;
 import org.tallystick.archive.source.NodeSource;
-import org.tallystick.node.NodeSettings;
 import org.tallystick.node.SettingsNote;
 import org.tallystick.node.storage.StorageException;
 
@@ -77,7 +76,7 @@ final class AttachmentCopy {
                     return;
                 }
                 settings = SettingsNote.parse(known);
-                settings.remove(NodeSettings.Key.REQUIRE_KEYS.text, "false");
+                settings.remove(SettingsNote.REQUIRE_KEYS, "false");
             }
             put(Attachment.NODE, Map.of(Attachments.NODE_FILE, SettingsNote.bytes(settings)));
         });

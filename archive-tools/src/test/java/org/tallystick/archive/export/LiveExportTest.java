@@ -32,6 +32,7 @@ import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
+import org.tallystick.client.access.ClientKey;
 import org.tallystick.flow.generate.FlowGenerator;
 import org.tallystick.flow.generate.FlowProfile;
 import org.tallystick.flow.run.ClusterAccess;
@@ -98,8 +99,9 @@ final class LiveExportTest {
                         options,
                         (stage, unit, done, total) -> seen.accumulateAndGet(done, Math::max))
                 .live(
-                        cluster.archiveEndpoints().stream()
-                                .map(ArchiveAddress::parse)
+                        cluster.members().stream()
+                                .map(member -> ArchiveAddress.of(
+                                        member, ClientKey.of(cluster.key().orElseThrow())))
                                 .toList(),
                         Long.MAX_VALUE,
                         isStopped::get));

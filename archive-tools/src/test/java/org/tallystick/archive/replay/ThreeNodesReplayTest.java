@@ -130,7 +130,7 @@ class ThreeNodesReplayTest {
     private RunSummary run(Path flow) {
         SessionRunner runner = new SessionRunner(
                 new FlowRun(flow, InstrumentsFile.beside(flow), folder.resolve("ran"), 0),
-                () -> new ClusterAccess(cluster.members(), cluster.durability()),
+                () -> new ClusterAccess(cluster),
                 0,
                 (stage, done, total) -> {});
         try {

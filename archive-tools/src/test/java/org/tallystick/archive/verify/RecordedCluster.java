@@ -10,8 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -31,6 +29,7 @@ import org.tallystick.flow.run.FlowRun;
 import org.tallystick.flow.run.SessionRunner;
 import org.tallystick.node.Durability;
 import org.tallystick.node.ExchangeNode;
+import org.tallystick.node.KeylessNode;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
@@ -264,8 +263,7 @@ final class RecordedCluster {
     }
 
     private static NodeThread start(LocalNode node) {
-        return NodeThread.ofMember(
-                        () -> new ExchangeNode(NodeSettings.read(node.settings(), Map.of(), new Properties())))
+        return NodeThread.ofMember(() -> new ExchangeNode(KeylessNode.read(node.settings())))
                 .start();
     }
 }

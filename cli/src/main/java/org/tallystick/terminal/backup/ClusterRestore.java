@@ -149,7 +149,7 @@ public final class ClusterRestore {
         } else {
             checkExisting(wanted);
         }
-        plan.notes.add("access: " + AccessConfig.describe(SavedSettings.requiresKeys(settings)));
+        plan.notes.add("access: " + AccessConfig.describe(true));
         if (spread == null
                 && !plan.backup.attachments().seals().isEmpty()
                 && !keys.containsKey(KeptKeys.SIGNING_KEY)
@@ -279,10 +279,6 @@ public final class ClusterRestore {
         settings.computeIfPresent(
                 SavedSettings.SET + NodeSettings.Key.NODE_KEY.text,
                 (key, file) -> Files.isReadable(Path.of(file)) ? file : null);
-        boolean isWaived = saved.requiresKeys == null && plan.options.allowsWeaker;
-        if (!isWaived && saved.mustRequireKeys()) {
-            settings.put(SavedSettings.REQUIRE_KEYS, "true");
-        }
         settings.putAll(wanted);
         if (!wanted.containsKey(SavedSettings.BASE_PORT)) {
             settings.put(SavedSettings.BASE_PORT, Integer.toString(choosePorts()));

@@ -196,8 +196,6 @@ final class RestoreCommand extends TallyCommand {
         plan.checkNotWeaker(
                 nodeFile,
                 Map.of(
-                        SavedSettings.REQUIRE_KEYS,
-                        Boolean.toString(access.areKeysRequired(node.self())),
                         SavedSettings.DURABILITY,
                         Wording.word(node.durability()),
                         SavedSettings.SET + NodeSettings.Key.MAX_MESSAGE_RATE.text,

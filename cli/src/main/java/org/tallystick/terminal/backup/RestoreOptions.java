@@ -49,8 +49,7 @@ public final class RestoreOptions extends SharedOptions {
 
     @Option(
             names = "--allow-weaker",
-            description =
-                    "Accept settings that ask for less than the backup's: keys, durability or message rates. If the backup has no settings, require no keys.")
+            description = "Accept settings that ask for less than the backup's: durability or message rates.")
     boolean allowsWeaker;
 
     @Option(

@@ -29,7 +29,7 @@ public final class SavedSettings {
     public static final String BASE_PORT = "basePort";
     public static final String DURABILITY = "durability";
     public static final String THREADING = "threading";
-    static final String REQUIRE_KEYS = SET + NodeSettings.Key.REQUIRE_KEYS.text;
+    private static final String REQUIRE_KEYS = SET + SettingsNote.REQUIRE_KEYS;
     static final String BOOTSTRAP_KEY = SET + NodeSettings.Key.BOOTSTRAP_KEY.text;
 
     /** What the backup has, by name. */
@@ -71,7 +71,7 @@ public final class SavedSettings {
                 .forEach(each -> bootstrapKeys.addAll(keysIn(each.remove(NodeSettings.Key.BOOTSTRAP_KEY.text))));
         boolean isNodeNewer = cluster.isEmpty() || backup.attachments().isNodeFileNewer();
         // A changed setting takes effect at a restart, so the directory and the node may differ.
-        String running = node.remove(NodeSettings.Key.REQUIRE_KEYS.text);
+        String running = node.remove(SettingsNote.REQUIRE_KEYS);
         requiresKeys = running == null && isNodeNewer && !requiresKeys(cluster)
                 ? null
                 : Boolean.valueOf(Boolean.parseBoolean(running) || requiresKeys(cluster));
@@ -88,7 +88,7 @@ public final class SavedSettings {
         }
     }
 
-    static boolean requiresKeys(Map<String, String> cluster) {
+    private static boolean requiresKeys(Map<String, String> cluster) {
         return cluster.containsKey(REQUIRE_KEYS)
                 ? Boolean.parseBoolean(cluster.get(REQUIRE_KEYS).strip())
                 : cluster.containsKey("host.0")
@@ -118,11 +118,6 @@ public final class SavedSettings {
                 && !(Files.exists(target) && Files.isSameFile(directory, target));
     }
 
-    /** Unless the backup shows otherwise, its cluster required keys. */
-    boolean mustRequireKeys() {
-        return requiresKeys == null ? !logged().admitsNames() : requiresKeys;
-    }
-
     LoggedAccess logged() {
         if (logged == null) {
             logged = LoggedAccess.of(backup);
@@ -133,10 +128,6 @@ public final class SavedSettings {
     /** A line for each setting with which a target would ask for less. */
     List<String> weakerIn(Map<String, String> target) {
         List<String> weaker = new ArrayList<>();
-        if (!requiresKeys(target) && mustRequireKeys()) {
-            weaker.add("requireKeys is false, and "
-                    + (requiresKeys == null ? "the backup does not show that it was" : "was true"));
-        }
         if (requiresKeys != null && !isInMemory(cluster) && isInMemory(target)) {
             weaker.add("durability is memory, and was disk");
         }

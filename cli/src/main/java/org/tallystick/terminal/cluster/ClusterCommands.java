@@ -12,9 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.Durability;
-import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Threading;
-import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.local.ClusterResize;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
@@ -132,10 +130,7 @@ final class ClusterCommands {
                         + " 'tally node settings' lists them.")
         private Map<String, String> settings = new LinkedHashMap<>();
 
-        @Option(
-                names = "--require-keys",
-                description = "Reject clients that give only a name; kept for later starts. Short for --set"
-                        + " requireKeys=true.")
+        @Option(names = "--require-keys", hidden = true, description = "Has no effect: nodes always require keys.")
         private boolean requiresKeys;
 
         @Option(names = "--no-feed", description = "Run without a feed process, and stop one that runs.")
@@ -203,10 +198,10 @@ final class ClusterCommands {
             say("node %d leads, every node takes part, after %s", leader, secondsSince(beganNs));
             say("ingress %s", cluster.ingressEndpoints());
             say("development key %s: commands find it there", dir().resolve(LocalCluster.DEVELOPMENT_KEY));
-            boolean isStrict = cluster.areKeysRequired();
-            say("%s%s", AccessConfig.describe(isStrict), isStrict ? "" : "; see --require-keys");
-            if (requiresKeys || settings.containsKey(NodeSettings.Key.REQUIRE_KEYS.text)) {
-                say(running, "ran before: a change applies only after 'tally cluster restart'");
+            if (cluster.areKeysRequired()) {
+                say("every client needs a key");
+            } else {
+                warn("nodes of an earlier release still admit clients without a key: run 'tally cluster restart'");
             }
             awaitFeed(cluster.feed());
             if (cluster.holdsMoney()) {
@@ -228,9 +223,6 @@ final class ClusterCommands {
                     .heap(heap);
             jvmFlags.forEach(config::jvmFlag);
             settings.forEach(config::setting);
-            if (requiresKeys) {
-                config.setting(NodeSettings.Key.REQUIRE_KEYS.text, "true");
-            }
             return config.build();
         }
     }

@@ -12,7 +12,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.client.access.ClientKey;
-import org.tallystick.client.transport.FeedAddress;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.gateway.feed.FeedConfig;
@@ -102,8 +101,7 @@ public final class FeedProcessCommand extends TallyCommand {
 
     @Option(
             names = "--open",
-            description =
-                    "Let readers see everything without a key, on loopback only. With --cluster the cluster's setting decides.")
+            description = "Let readers see everything without a key, on loopback only. Not with --cluster.")
     private boolean isOpen;
 
     @Option(
@@ -137,7 +135,7 @@ public final class FeedProcessCommand extends TallyCommand {
         if (connection.folder() == null) {
             check(folder != null && address != null, "With --members, give --data DIR and --listen HOST:PORT");
         } else {
-            check(!isOpen, "--open: with --cluster, the cluster's setting requireKeys decides");
+            check(!isOpen, "--open: with --cluster, readers always need keys");
             cluster = LocalCluster.open(connection.folder());
             folder = folder == null ? cluster.feed().folder() : folder;
             address = address == null ? cluster.feed().address() : address;
@@ -160,7 +158,7 @@ public final class FeedProcessCommand extends TallyCommand {
         }
     }
 
-    /** Returns when it is to stop, or the cluster's rule of access has changed. */
+    /** Returns when it is to stop, or the cluster's keys have changed. */
     private void serve(RemoteExchange.Builder way) throws InterruptedException {
         ClusterAccess access = cluster == null ? null : new ClusterAccess(cluster);
         if (access != null && connection.keyFile() == null) {
@@ -200,10 +198,9 @@ public final class FeedProcessCommand extends TallyCommand {
         if (!FeedServer.hasSnapshot(folder)) {
             backup.verify(exchange, this::log);
         }
-        boolean needsNoKeys = access == null ? isOpen : !access.areKeysRequired() && FeedAddress.isLoopback(address);
         FeedConfig.Builder config = FeedConfig.of(exchange, folder, address)
                 .channel(channel)
-                .open(needsNoKeys)
+                .open(isOpen)
                 .keep(keep)
                 .fromPeer(!wantsAllHistory)
                 .backup(backup.events(connection.folder(), exchange.shard()))
@@ -215,7 +212,7 @@ public final class FeedProcessCommand extends TallyCommand {
         }
         FeedConfig built = config.build();
         log("starting at " + address
-                + (needsNoKeys ? "; anybody on this machine may read everything" : "; readers need keys"));
+                + (isOpen ? "; anybody on this machine may read everything" : "; readers need keys"));
         return built;
     }
 
@@ -224,7 +221,7 @@ public final class FeedProcessCommand extends TallyCommand {
         err().flush();
     }
 
-    /** Who may read at a local cluster. A feed that stayed open after --require-keys would give everything away. */
+    /** The keys in a local cluster's settings, which may change while the feed runs. */
     private static final class ClusterAccess {
         private final LocalCluster cluster;
         private final AccessConfig config;
@@ -241,10 +238,6 @@ public final class FeedProcessCommand extends TallyCommand {
             return cluster.nodes().get(0).settings().toFile().lastModified();
         }
 
-        boolean areKeysRequired() {
-            return config.areKeysRequired(cluster.members().get(0));
-        }
-
         boolean hasChanged() {
             long nowWrittenMs = settingsWrittenMs();
             if (nowWrittenMs == writtenMs || nowWrittenMs == 0) {
@@ -252,8 +245,7 @@ public final class FeedProcessCommand extends TallyCommand {
             }
             writtenMs = nowWrittenMs;
             ClusterAccess now = new ClusterAccess(cluster);
-            return now.areKeysRequired() != areKeysRequired()
-                    || !now.config.bootstrapKeys().equals(config.bootstrapKeys())
+            return !now.config.bootstrapKeys().equals(config.bootstrapKeys())
                     || !now.config.nodeKey().publicKey().equals(config.nodeKey().publicKey());
         }
     }

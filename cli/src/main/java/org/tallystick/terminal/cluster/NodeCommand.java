@@ -35,7 +35,7 @@ public final class NodeCommand extends CommandGroup {
             description = {
                 "Runs a node until Ctrl-C or SIGTERM.",
                 "It writes its log to standard error. 'tally node settings' lists what the file can hold.",
-                "With whenEmpty=reseed, a node that has lost its data copies it from another member."
+                "A node that has lost its data copies it from another member."
             },
             exitCodeList = {
                 "0:it shut down gracefully",

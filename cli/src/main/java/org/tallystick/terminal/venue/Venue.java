@@ -277,15 +277,10 @@ final class Venue {
 
     SortedMap<String, String> nodeSettings() {
         SortedMap<String, String> all = new TreeMap<>(file.nodeSettings);
-        all.put(NodeSettings.Key.REQUIRE_KEYS.text, "true");
         all.put(NodeSettings.Key.METRICS.text, file.metricsOn(host) + ":+" + NODE_METRICS);
         if (file.hasOpenMetrics()) {
             // On one machine this only permits the address above, and the members stay on loopback.
             all.put(NodeSettings.Key.OPEN_NETWORK.text, "true");
-        }
-        if (isSpread() && file.nodes > 1) {
-            // No host sees whether another has a log, so two empty ones must not begin a new exchange.
-            all.putIfAbsent(NodeSettings.Key.WHEN_EMPTY.text, "reseed");
         }
         return all;
     }

@@ -49,7 +49,7 @@ final class VenueFile {
     static final String OFF = "(?i)off|no|false|none";
     private static final Pattern ADDRESS = Pattern.compile("(?:(" + HOST + "):)?(\\d{1,5})");
     private static final Set<String> OWN_NODE_SETTINGS =
-            Set.of("folder", "memberId", "members", DURABILITY, THREADING, "requireKeys", METRICS, "nodeKey", "log");
+            Set.of("folder", "memberId", "members", DURABILITY, THREADING, METRICS, "nodeKey", "log");
 
     final ConfFile conf;
     final int nodes;
@@ -144,6 +144,9 @@ final class VenueFile {
         Stream.of(NodeSettings.Key.values()).forEach(key -> known.add(NODE_PREFIX + key.text));
         conf.values().forEach((key, value) -> {
             conf.requirePlainKey(key);
+            if (key.startsWith(NODE_PREFIX) && NodeSettings.RETIRED.contains(key.substring(NODE_PREFIX.length()))) {
+                return;
+            }
             if (!known.contains(key)) {
                 String hint = Spelling.nearest(key, known)
                         .map(name -> "Did you mean " + name + "? ")

@@ -173,10 +173,6 @@ final class VenueUnitsCommand extends VenueJob {
         List<String> environment = new ArrayList<>();
         if (part.isNode()) {
             flags.addAll(venue.nodeFlags(part.shard()));
-            // A node that has lost its data must not begin a new exchange.
-            NodeSettings.Key key = NodeSettings.Key.WHEN_EMPTY;
-            environment.add("Environment=" + key.variable() + "="
-                    + venue.file.nodeSettings.getOrDefault(key.text, venue.file.nodes == 1 ? "refuse" : "reseed"));
         } else {
             flags.addAll(part.jvmFlags(venue.file.heap(part.kind())));
             // A private /tmp is emptied at each start, and every new name of a session stays in the exchange.

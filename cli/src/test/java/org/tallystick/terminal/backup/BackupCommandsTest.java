@@ -121,9 +121,9 @@ final class BackupCommandsTest {
     }
 
     @Test
-    void shouldRequireNoKeysOnlyWhereTheLogOrTheSettingsShowThat(@TempDir Path dir) throws IOException {
+    void shouldRequireKeysAndRestoreToNoWeakerSettings(@TempDir Path dir) throws IOException {
         String cluster = " --cluster " + dir.resolve("c");
-        assertTrue(done("backup restore --nodes 1 --from " + backup + cluster).contains("not authenticated"));
+        assertTrue(done("backup restore --nodes 1 --from " + backup + cluster).contains("every client needs a key"));
         Files.move(dir.resolve("c/node-0"), dir.resolve("strict"));
         Files.writeString(dir.resolve("strict/settings.txt"), "requireKeys=true\nmaxMessageRate=50");
         done("backup create --dir " + dir.resolve("strict") + " --to " + dir.resolve("b"));
@@ -131,9 +131,8 @@ final class BackupCommandsTest {
         String single = " --node "
                 + Files.writeString(dir.resolve("n.properties"), "durability=memory\nfolder=" + dir.resolve("n"));
 
-        Typed.alone(restore + cluster)
-                .fails(1, "requireKeys is false, and was true", "maxMessageRate is not set, and was 50");
-        Typed.alone(restore + single).fails(1, "requireKeys is false", "durability is memory");
+        Typed.alone(restore + cluster).fails(1, "maxMessageRate is not set, and was 50");
+        Typed.alone(restore + single).fails(1, "durability is memory");
         Typed.alone(restore + single + " --allow-weaker --shard 1").fails(1, "a backup of shard 0");
         assertFalse(Files.exists(dir.resolve("n")) || Files.exists(dir.resolve("c/node-0")));
         Typed.alone(restore + single + " --allow-weaker").fails(0, "weaker than before");

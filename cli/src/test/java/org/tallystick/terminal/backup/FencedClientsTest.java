@@ -126,9 +126,9 @@ final class FencedClientsTest {
         start("");
         awaitObstacles(OLD);
         assertThrows(OutdatedSiteException.class, () -> trader(exchange));
-        try (ExchangeConnection keyless = exchange.withKey(null).open("BOB", new ConnectionListener() {})) {
-            ExchangeSession session = keyless.openSession(SessionConfig.of("BOB", "plain"), new SessionListener() {});
-            Polling.await(() -> keyless.outdatedSite() != null, keyless::poll);
+        try (ExchangeConnection plain = exchange.open("BOB", new ConnectionListener() {})) {
+            ExchangeSession session = plain.openSession(SessionConfig.of("BOB", "plain"), new SessionListener() {});
+            Polling.await(() -> plain.outdatedSite() != null, plain::poll);
             assertFalse(session.isEstablished());
         }
         try (ExchangeConnection stranger =
@@ -215,7 +215,7 @@ final class FencedClientsTest {
     }
 
     private String archive() {
-        return exchange.members().get(0).archive();
+        return exchange.members().get(0).archive() + " --key @/c/development.key";
     }
 
     private void awaitObstacles(String words) {

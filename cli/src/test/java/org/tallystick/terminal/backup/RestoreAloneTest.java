@@ -48,7 +48,7 @@ final class RestoreAloneTest {
 
     @Test
     void shouldRequireKeysAndRepeatNoIdOrOriginAfterTwoRestores() throws IOException {
-        start("c", NEW + " --require-keys --set maxMessageRate=900");
+        start("c", NEW + " --set maxMessageRate=900");
         open("c");
         trade("c");
         Set<String> origins = new HashSet<>(Set.of(stopAndSeal()));
@@ -90,9 +90,9 @@ final class RestoreAloneTest {
         open("c");
         String remote = "backup create --to @/b --key @/c/development.key --members " + members("c");
         tally(remote).done();
-        tally("backup list --from @/b").says("not authenticated");
+        tally("backup list --from @/b").says("every client needs a key");
         tally("cluster stop --dir @/c").done();
-        start("c", " --no-feed --require-keys --set maxMessageRate=900");
+        start("c", " --no-feed --set maxMessageRate=900");
         trade("c");
         tally(remote).done();
         long early = Backup.open(dir.resolve("b")).manifest().eventSeq();
@@ -130,10 +130,10 @@ final class RestoreAloneTest {
 
     @Test
     void shouldRestoreEachShardIntoItsOwnPlaceOnly() {
-        start("s", NEW + " --shards 2 --require-keys");
+        start("s", NEW + " --shards 2");
         tally("participant add BOB --cluster @/s").done();
         tally("cluster stop --dir @/s").done();
-        start("c", NEW + " --require-keys");
+        start("c", NEW);
         open("c");
         tally("cluster stop --dir @/c").done();
         tally("backup create --cluster @/c --to @/other").done();

@@ -36,7 +36,6 @@ final class BitRotTest {
                 dir,
                 LocalClusterConfig.builder(TestPorts.clusterFolder(dir))
                         .jvmFlag("-XX:TieredStopAtLevel=1")
-                        .setting("requireKeys", "true")
                         .setting("heartbeatTimeout", "3s"));
         cluster(DONE, "start --no-feed");
         nodes.expect(DONE, "instrument add ABC ALL ADMIN");

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -47,9 +46,7 @@ final class ChangingMembersTest {
                 dir,
                 LocalClusterConfig.builder(TestPorts.clusterFolder(dir))
                         .nodes(5)
-                        .setting("requireKeys", "true")
-                        .setting("heartbeatTimeout", "5s")
-                        .setting("whenEmpty", "reseed"));
+                        .setting("heartbeatTimeout", "5s"));
         addresses = new ArrayList<>(nodes.cluster.members());
     }
 
@@ -140,11 +137,13 @@ final class ChangingMembersTest {
 
     @Test
     void shouldNotJoinNewMembersThatBeganTheirOwnCluster() throws Exception {
+        start(3, 0, 1, 2);
+        awaitAll(3);
+        stop(0, 1, 2);
+        IoUtil.delete(node(0).folder().toFile(), false);
         start(1, 0);
         awaitAll(1);
         SteadyTrading trading = new SteadyTrading(nodes);
-        set(1, "whenEmpty=join");
-        set(2, "whenEmpty=join");
         start(3, 1, 2);
         awaitLine(1, "ready after");
         stop(0);
@@ -157,7 +156,6 @@ final class ChangingMembersTest {
             nodes.expect(FAILED, "node seed " + node(1).settings(), "holds data");
             for (int id = 1; id < 3; id++) {
                 IoUtil.delete(node(id).folder().toFile(), false);
-                set(id, "whenEmpty=reseed");
             }
             stop(0);
             start(3, 0, 1, 2);
@@ -210,12 +208,9 @@ final class ChangingMembersTest {
     }
 
     private void list(int size, int id) throws IOException {
-        set(id, addresses.stream().limit(size).map(Member::toString).collect(Collectors.joining(",", "members=", "")));
-    }
-
-    /** The last line for a key counts. */
-    private void set(int id, String line) throws IOException {
-        Files.writeString(node(id).settings(), line + "\n", StandardOpenOption.APPEND);
+        String members = addresses.stream().limit(size).map(Member::toString).collect(Collectors.joining(","));
+        Path settings = node(id).settings();
+        Files.writeString(settings, Files.readString(settings).replaceFirst("(?m)^members=.*", "members=" + members));
     }
 
     private void awaitAll(int size) {

@@ -70,7 +70,7 @@ final class ClusterCommandTest {
         List<File> sharedMemory = sharedMemory(cluster);
         String again = done("start", "--no-feed");
         assertTrue(again.contains("nodes 0, 1, 2 run already"), again);
-        assertTrue(again.contains("clients are not authenticated"), again);
+        assertTrue(again.contains("every client needs a key"), again);
         assertTrue(done("status").contains("leader"));
 
         assertTrue(done("snapshot").startsWith("nodes 0, 1, 2 took a snapshot at log position "));

@@ -70,20 +70,21 @@ final class ClusterUpgradeCommandTest implements ConnectionListener, SessionList
         cluster.startMissing();
         cluster.awaitReady(LocalCluster.TIMEOUT);
         String members = cluster.members().stream().map(Member::toString).collect(Collectors.joining(","));
+        String key = "--key=" + dir.resolve(LocalCluster.DEVELOPMENT_KEY);
         int leader = cluster.awaitLeader(LocalCluster.TIMEOUT);
         int missing = (leader + 1) % 3;
         cluster.stop(missing);
         openMarket();
         assertEquals(RejectReason.UNSUPPORTED, enterStop());
         upgrade(ExitCodes.FAILED, "node " + missing + " does not take part", "--dir=" + dir);
-        upgrade(ExitCodes.FAILED, "MEMBERS_NOT_READY", "--members=" + members, "--operator=BOSS", "--timeout=3");
-        upgrade(ExitCodes.FAILED, "'nobody' is not an operator", "--members=" + members, "--operator=nobody");
+        upgrade(ExitCodes.FAILED, "MEMBERS_NOT_READY", "--members=" + members, key, "--operator=BOSS", "--timeout=3");
+        upgrade(ExitCodes.FAILED, "'nobody' is not an operator", "--members=" + members, key, "--operator=nobody");
 
         cluster.snapshot(LocalCluster.TIMEOUT);
         restart(missing);
         restart(leader);
         upgrade(ExitCodes.DONE, "version 7 of the rules from now on", "--dir=" + dir);
-        upgrade(ExitCodes.DONE, "already", "--members=" + members);
+        upgrade(ExitCodes.DONE, "already", "--members=" + members, key);
         assertEquals(RejectReason.NONE, enterStop());
 
         cluster.snapshot(LocalCluster.TIMEOUT);

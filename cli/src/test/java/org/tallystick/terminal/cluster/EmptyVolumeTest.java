@@ -29,7 +29,7 @@ import org.tallystick.node.storage.CopyNote;
 import org.tallystick.node.storage.Reseed;
 import org.tallystick.testing.Polling;
 
-/** {@code tally node run} with {@code whenEmpty=reseed}, in a cluster that has purged the beginning of its log. */
+/** {@code tally node run} in a cluster that has purged the beginning of its log. */
 @Timeout(600)
 @Tag("process")
 final class EmptyVolumeTest {
@@ -46,7 +46,7 @@ final class EmptyVolumeTest {
 
     @Test
     void shouldReseedItselfAfterEveryLoss() throws Exception {
-        nodes = new FolderOfNodes(dir, "reseed");
+        nodes = new FolderOfNodes(dir);
         start(0, 1, 2);
         fillAndPurge();
 

@@ -29,13 +29,11 @@ final class FolderOfNodes {
     private final List<Process> launched = new ArrayList<>();
     private List<Member> members;
 
-    FolderOfNodes(Path dir, String whenEmpty) {
+    FolderOfNodes(Path dir) {
         this(
                 dir,
                 LocalClusterConfig.builder(TestPorts.clusterFolder(dir))
                         .durability(Durability.MEMORY)
-                        .setting("requireKeys", "true")
-                        .setting("whenEmpty", whenEmpty)
                         .setting("heartbeatTimeout", "3s")
                         .setting("logTermLength", "128k")
                         .setting("segmentLength", "128k"));

@@ -39,7 +39,7 @@ final class MembersCommandsTest {
 
     @BeforeEach
     void prepare() {
-        nodes = new FolderOfNodes(dir, "join");
+        nodes = new FolderOfNodes(dir);
     }
 
     @AfterEach

@@ -62,7 +62,6 @@ final class ReadersElsewhereTest {
                 LocalClusterConfig.builder(TestPorts.clusterFolder(dir))
                         .nodes(1)
                         .durability(Durability.MEMORY)
-                        .setting("requireKeys", "true")
                         .setting("warmUp", "off"));
         access = " --members " + nodes.members() + " --key "
                 + nodes.cluster.folder().resolve("development.key");

@@ -61,7 +61,6 @@ final class ResizeTest {
                 LocalClusterConfig.builder(folder)
                         .nodes(1)
                         .jvmFlag("-XX:TieredStopAtLevel=1")
-                        .setting("requireKeys", "true")
                         .setting("logTermLength", "128k")
                         .setting("segmentLength", "128k"));
     }

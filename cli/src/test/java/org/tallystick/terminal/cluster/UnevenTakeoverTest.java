@@ -153,7 +153,6 @@ final class UnevenTakeoverTest {
     private LocalClusterConfig.Builder config() {
         return LocalClusterConfig.builder(TestPorts.clusterFolder(dir))
                 .durability(Durability.MEMORY)
-                .setting("requireKeys", "true")
                 .setting("warmUp", "off")
                 .setting("heartbeatTimeout", "3s")
                 .setting("logTermLength", "128k")

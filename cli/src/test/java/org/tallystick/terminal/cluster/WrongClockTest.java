@@ -171,6 +171,9 @@ final class WrongClockTest {
     @Test
     void shouldReplaceAnOutvotedLeaderAndTakeOverACorrectedClock() throws IOException {
         prepare(3);
+        start("-2d", 0, 1, 2);
+        cluster.awaitReady(Polling.TIMEOUT);
+        cluster.kill(List.of(0, 1, 2));
         start("-2d", 0);
         start(RIGHT, 1);
         assertEquals(0, cluster.awaitLeader(Polling.TIMEOUT));

@@ -89,9 +89,10 @@ final class KeysCommandTest {
                 .durability(Durability.MEMORY)
                 .setting("heartbeatTimeout", "1s")
                 .setting("connectionTimeout", "2m")
+                .setting("requireKeys", "false")
                 .jvmFlag("-XX:TieredStopAtLevel=1")
                 .build());
-        tally(0, "every client needs a key", "cluster start --no-feed --require-keys --dir ~");
+        tally(0, "every client needs a key", "cluster start --no-feed --dir ~");
         tally(0, "ALICE", "keys new ~/a.key --participant ALICE");
         tally(1, "OPERATOR", "keys register ~/a.key --participant OPERATR --dir ~");
         tally(1, "UNKNOWN_KEY", "keys list --key ~/a.key --dir ~");

@@ -48,7 +48,7 @@ final class MoneyCommandsTest {
     /** The margin guide runs first, on the empty exchange, and must print what the page shows. */
     @BeforeAll
     static void walkThroughTheManual(@TempDir Path dir) throws IOException {
-        seat = new Seat(dir, LocalClusterConfig.builder(dir).setting("requireKeys", "true"));
+        seat = new Seat(dir, LocalClusterConfig.builder(dir));
         String page = Files.readString(Path.of(System.getProperty("tallystick.root"), "docs/trading/margin.md"));
         String[] parts = page.replaceAll("(?s)```sh\n.*?```\n", "").split("(?m)^```\n");
         String printed = "";

@@ -47,11 +47,7 @@ final class TwoTradersTest {
     @BeforeAll
     static void trade(@TempDir Path folder) {
         dir = folder;
-        seat = new Seat(
-                dir,
-                LocalClusterConfig.builder(dir)
-                        .jvmFlag("-XX:TieredStopAtLevel=1")
-                        .setting("requireKeys", "true"));
+        seat = new Seat(dir, LocalClusterConfig.builder(dir).jvmFlag("-XX:TieredStopAtLevel=1"));
         cluster("start").says("feed " + seat.cluster.feed().address());
         seat.type(
                         "money asset USD 2",

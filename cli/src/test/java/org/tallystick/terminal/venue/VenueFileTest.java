@@ -67,7 +67,7 @@ final class VenueFileTest {
             instruments.options = --fast        | line 2: instruments.options: Unknown option: '--fast'
             feed.options = --keep "1d           | line 2: feed.options: a quote is not closed
             node.mtu = 8k;node.warmUp = soon    | line 3: node.warmUp:
-            node.requireKeys = false            | line 2: node.requireKeys: a venue sets this itself
+            node.memberId = 1                   | line 2: node.memberId: a venue sets this itself
             retention = 30d                     | line 2: retention: needs a backup
             backup = node-0/copy                | line 2: backup: the venue uses
             backup = venue.conf/copy            | is not a writable directory

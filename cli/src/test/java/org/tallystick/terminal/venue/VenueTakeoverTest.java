@@ -164,7 +164,8 @@ final class VenueTakeoverTest {
         Files.write(
                 dir.resolve("member.properties"),
                 List.of(
-                        Files.readString(dir.resolve("c/node-" + id + ".properties")),
+                        Files.readString(dir.resolve("c/node-" + id + ".properties"))
+                                .replaceAll("(?m)^(folder|nodeKey|members)=.*", ""),
                         "folder=" + dir.resolve("m" + id),
                         "nodeKey=" + dir.resolve("c/nodes.key"),
                         "members=127.0.0.1:" + (ports + 70) + ",127.0.0.1:" + (ports + 80) + "," + third));

@@ -179,7 +179,7 @@ final class LostDirectoriesTest {
     @Test
     void shouldFollowARestoreAndRejectOtherBackups() throws IOException {
         String export = "log export --follow --books 1s --backup @/b --to duckdb:@/s.duckdb --connect "
-                + cluster.members().get(0).archive();
+                + cluster.members().get(0).archive() + " --key @/c/development.key";
         String check = "log export check --dir @/c/node-0 --backup @/b --to duckdb:@/s.duckdb";
         startGateway(" --backup @/b");
         buy(3);

@@ -9,13 +9,15 @@ import org.tallystick.node.storage.Reseed;
 import org.tallystick.node.storage.StorageException;
 
 /**
- * Applies the {@link WhenEmpty} setting to a member that starts with an empty folder. The listener's methods run in the
+ * Guards and refills a member that starts with an empty folder. The listener's methods run in the
  * consensus module's duty cycle.
  *
  * @param isCopied whether the process copies another member's recordings into the folder before restarting the node
+ * @param loss why the member must not help to begin a new cluster; null if it may
  * @param waiting receives what the node is waiting for, and null when the wait ends
  */
-record EmptyStart(NodeConfig config, boolean isCopied, FailStop failStop, NodeLog log, Consumer<String> waiting)
+record EmptyStart(
+        NodeConfig config, boolean isCopied, String loss, FailStop failStop, NodeLog log, Consumer<String> waiting)
         implements EmptyMember.Listener {
     private static final String PART = "the check of its folder";
 
@@ -24,22 +26,13 @@ record EmptyStart(NodeConfig config, boolean isCopied, FailStop failStop, NodeLo
         boolean knowsOfLog = Reseed.hasStartedEmpty(config.folder());
         if (consensus.dutyCycleTracker() instanceof TermGuard guard
                 && (knowsOfLog || Reseed.isEmpty(config.folder()))) {
-            guard.add(new EmptyMember(
-                    consensus, config.members().size(), config.whenEmpty() != WhenEmpty.JOIN, knowsOfLog, this));
+            guard.add(new EmptyMember(consensus, config.members().size(), knowsOfLog, this));
         }
     }
 
     @Override
     public boolean onClusterHasLog() {
         String found = "the folder " + config.folder() + " is empty, and the cluster has a log";
-        if (config.whenEmpty() == WhenEmpty.REFUSE) {
-            failStop.fail(
-                    PART,
-                    new StorageException(found + " (whenEmpty=refuse). While all other members run, reseed this one:"
-                            + " 'tally node reseed FILE' with its settings, or 'tally cluster reseed --node "
-                            + config.memberId() + "'"));
-            return false;
-        }
         Reseed.noteEmptyStart(config.folder());
         if (isCopied) {
             failStop.fail(PART, new StartAnewException(found));
@@ -47,6 +40,14 @@ record EmptyStart(NodeConfig config, boolean isCopied, FailStop failStop, NodeLo
         }
         log.info(found + ": the node gets it from the leader");
         return true;
+    }
+
+    @Override
+    public boolean onAllEmpty() {
+        if (loss != null) {
+            failStop.fail(PART, new StorageException(loss));
+        }
+        return loss == null;
     }
 
     @Override

@@ -81,6 +81,7 @@ public final class ExchangeNode implements Agent {
 
     private ClockWatch clock;
     private boolean isCopied;
+    private String loss;
     private boolean isScratch;
     private long beganNs;
     private long scrubRate = Scrubber.DEFAULT_RATE;
@@ -248,6 +249,11 @@ public final class ExchangeNode implements Agent {
     /** Bytes per second; before the start. */
     void scrubRate(long rate) {
         scrubRate = rate;
+    }
+
+    /** Makes the node stop with this reason, unless it is null, rather than begin a new cluster. Before the start. */
+    void forbidNewCluster(String reason) {
+        loss = reason;
     }
 
     /** Before the start. */
@@ -514,7 +520,7 @@ public final class ExchangeNode implements Agent {
         if (metrics != null) {
             metrics.onDriverStarted(Path.of(aeronFolder));
         }
-        parts.launchOthers(contexts, storage, new EmptyStart(config, isCopied, failStop, log, this::onWaiting));
+        parts.launchOthers(contexts, storage, new EmptyStart(config, isCopied, loss, failStop, log, this::onWaiting));
     }
 
     private void onClock(String warning, boolean isWaiting) {

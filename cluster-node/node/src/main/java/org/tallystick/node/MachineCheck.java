@@ -36,7 +36,9 @@ final class MachineCheck {
      */
     static InetAddress check(NodeConfig config, Path aeronFolder, InetAddress known) {
         checkRoom(
-                "the data folder",
+                config.diskReserve() > LEAST_BEYOND_RESERVE_BYTES
+                        ? "with this diskReserve, the data folder"
+                        : "the data folder",
                 config.folder(),
                 Math.max(LEAST_DISK_BYTES, config.diskReserve() + LEAST_BEYOND_RESERVE_BYTES));
         return checkWithoutDisk(config, aeronFolder, known);

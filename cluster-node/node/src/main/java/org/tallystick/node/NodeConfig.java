@@ -1,11 +1,14 @@
 package org.tallystick.node;
 
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.logbuffer.LogBufferDescriptor;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.tallystick.node.access.AccessConfig;
+import org.tallystick.node.capacity.SharedMemoryBudget;
 import org.tallystick.node.storage.DiskRoom;
 import org.tallystick.node.storage.StorageConfig;
 
@@ -28,7 +31,6 @@ public record NodeConfig(
         long diskWarning,
         long diskReserve,
         long acceptLoss,
-        WhenEmpty whenEmpty,
         String metricsAddress,
         Path logFile,
         AccessConfig access) {
@@ -52,62 +54,16 @@ public record NodeConfig(
             throw new IllegalArgumentException("maxConnections " + maxConnections + " is not within 1 to 10000");
         }
         if (stallTimeout.compareTo(heartbeatTimeout) < 0) {
-            throw new IllegalArgumentException("the stall timeout " + stallTimeout.toMillis()
-                    + " ms is shorter than the heartbeat timeout " + heartbeatTimeout.toMillis() + " ms");
+            throw new IllegalArgumentException("stallTimeout of " + stallTimeout.toMillis()
+                    + " ms is shorter than heartbeatTimeout of " + heartbeatTimeout.toMillis() + " ms");
         }
         if (stallTimeout.compareTo(Duration.ofSeconds(1)) <= 0) {
-            throw new IllegalArgumentException("the stall timeout " + stallTimeout.toMillis()
+            throw new IllegalArgumentException("stallTimeout of " + stallTimeout.toMillis()
                     + " ms must be above 1 s: the media driver checks its clients once a second");
         }
     }
 
-    /** A node that joins its cluster when its folder is empty. */
-    public NodeConfig(
-            Path folder,
-            Path aeronFolder,
-            int memberId,
-            List<Member> members,
-            boolean isOpenNetwork,
-            Durability durability,
-            Threading threading,
-            List<Integer> cpus,
-            Buffers buffers,
-            int maxConnections,
-            Duration connectionTimeout,
-            Duration heartbeatTimeout,
-            Duration stallTimeout,
-            Snapshots snapshots,
-            long diskWarning,
-            long diskReserve,
-            long acceptLoss,
-            String metricsAddress,
-            Path logFile,
-            AccessConfig access) {
-        this(
-                folder,
-                aeronFolder,
-                memberId,
-                members,
-                isOpenNetwork,
-                durability,
-                threading,
-                cpus,
-                buffers,
-                maxConnections,
-                connectionTimeout,
-                heartbeatTimeout,
-                stallTimeout,
-                snapshots,
-                diskWarning,
-                diskReserve,
-                acceptLoss,
-                WhenEmpty.JOIN,
-                metricsAddress,
-                logFile,
-                access);
-    }
-
-    /** A node with the builder's defaults for disk space, keys and an empty folder. */
+    /** A node with the builder's defaults for disk space and keys. */
     public NodeConfig(
             Path folder,
             Path aeronFolder,
@@ -144,7 +100,6 @@ public record NodeConfig(
                 0,
                 0,
                 acceptLoss,
-                WhenEmpty.JOIN,
                 metricsAddress,
                 logFile,
                 AccessConfig.DEFAULT);
@@ -169,6 +124,11 @@ public record NodeConfig(
             checkPowerOfTwo("logTermLength", logTermLength);
             checkPowerOfTwo("termLength", termLength);
             checkPowerOfTwo("segmentLength", segmentLength);
+            // Aeron limits messages and datagrams to an eighth of a term. A snapshot's messages have 16 KiB, and
+            // Aeron's own streams have terms of 64 KiB.
+            mtuLength =
+                    Math.min(mtuLength, FrameDescriptor.computeMaxMessageLength(LogBufferDescriptor.TERM_MIN_LENGTH));
+            termLength = Math.max(termLength, SharedMemoryBudget.SHORT_TERM_LENGTH);
             if (reportBacklog < 0) {
                 throw new IllegalArgumentException("reportBacklog is negative: " + reportBacklog);
             }
@@ -222,7 +182,7 @@ public record NodeConfig(
                 throw new IllegalArgumentException("snapshots after " + interval + " or " + logLength + " bytes");
             }
             if (kept != 0 && kept < 2) {
-                throw new IllegalArgumentException("at least 2 snapshots are kept, not " + kept);
+                throw new IllegalArgumentException("snapshotsKept: at least 2 snapshots are kept, not " + kept);
             }
         }
     }
@@ -283,7 +243,6 @@ public record NodeConfig(
         private long diskWarning;
         private long diskReserve;
         private long acceptLoss = StorageConfig.NO_LOSS;
-        private WhenEmpty whenEmpty = WhenEmpty.JOIN;
         private String metricsAddress;
         private Path logFile;
         private AccessConfig access = AccessConfig.DEFAULT;
@@ -366,11 +325,6 @@ public record NodeConfig(
             return this;
         }
 
-        public Builder whenEmpty(WhenEmpty action) {
-            whenEmpty = action;
-            return this;
-        }
-
         /** Where the metrics page is, {@code host:port}; null for none. */
         public Builder metricsAddress(String address) {
             metricsAddress = address;
@@ -403,7 +357,6 @@ public record NodeConfig(
                     diskWarning,
                     diskReserve,
                     acceptLoss,
-                    whenEmpty,
                     metricsAddress,
                     logFile,
                     access);

@@ -1,6 +1,7 @@
 package org.tallystick.node;
 
 import io.aeron.AeronCounters;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -69,6 +70,8 @@ public final class NodeMain {
     private long scrubRate;
     private Duration maxBatchInterval;
     private Placement placement;
+    private EarlierRun earlier;
+    private boolean isRunNoted;
 
     private NodeMain(
             NodeConfig config,
@@ -82,7 +85,7 @@ public final class NodeMain {
         this.clockRule = clockRule;
         this.config = config;
         this.note = note;
-        this.copier = config.whenEmpty() == WhenEmpty.RESEED ? copier : null;
+        this.copier = copier;
         this.service = service;
         this.log = NodeLog.toStream(config.memberId(), out);
     }
@@ -93,20 +96,21 @@ public final class NodeMain {
     }
 
     public static ExitCode run(String[] arguments, PrintStream out) {
-        return run(arguments, null, null, out);
+        return run(arguments, null, null, false, out);
     }
 
     /** Runs a node that can reseed itself by a copy. Without a copier, it can only get the log from its leader. */
     public static ExitCode runWithCopier(String[] arguments, RecordCopier copier, PrintStream out) {
-        return run(arguments, null, copier, out);
+        return run(arguments, null, copier, false, out);
     }
 
-    /** Runs a node with another service than the exchange on the calling thread until it stops. */
+    /** Runs a node with another service than the exchange on the calling thread until it stops. It requires no keys. */
     public static ExitCode run(String[] arguments, ServiceFactory service, PrintStream out) {
-        return run(arguments, service, null, out);
+        return run(arguments, service, null, true, out);
     }
 
-    private static ExitCode run(String[] arguments, ServiceFactory service, RecordCopier copier, PrintStream out) {
+    static ExitCode run(
+            String[] arguments, ServiceFactory service, RecordCopier copier, boolean admitsNames, PrintStream out) {
         HostNames.shortenJvmCache();
         long scrubRate;
         Duration maxBatchInterval;
@@ -115,20 +119,22 @@ public final class NodeMain {
         SettingsNote note;
         Duration warmUp;
         ClockRule clockRule;
+        EarlierRun earlier;
         try {
             if (arguments.length > 1) {
                 throw new IllegalArgumentException("one configuration file was expected, not " + arguments.length);
             }
             Path file = arguments.length == 0 ? null : Path.of(arguments[0]);
             NodeSettings settings = NodeSettings.from(file, System.getenv(), System.getProperties());
-            if (file != null) {
-                PropertyKeys.warnings(file, key -> true, List.of())
-                        .forEach(text -> out.println("tallystick node: " + text));
-            }
             scrubRate = settings.scrubRate();
             maxBatchInterval = settings.maxBatchInterval();
             placement = settings.placement();
-            config = settings.config();
+            config = settings.config(admitsNames);
+            if (file != null) {
+                PropertyFile.warnings(file, key -> true, List.of())
+                        .forEach(text -> out.println("tallystick node: " + text));
+            }
+            earlier = new EarlierRun(file, config.folder());
             note = new SettingsNote(settings, config);
             clockRule = settings.clockRule();
             warmUp = service == null ? settings.warmUp() : Duration.ZERO;
@@ -140,6 +146,7 @@ public final class NodeMain {
         main.scrubRate = scrubRate;
         main.maxBatchInterval = maxBatchInterval;
         main.placement = placement;
+        main.earlier = earlier;
         return main.run();
     }
 
@@ -179,6 +186,11 @@ public final class NodeMain {
 
     /** Waits for what the node needs, and runs it; null where it is to start anew. */
     private ExitCode waitAndRun() {
+        String loss = earlier.loss();
+        if (loss != null && config.members().size() <= 1) {
+            log.error("refuses to start: " + loss, null);
+            return ExitCode.REFUSED;
+        }
         ExchangeNode node;
         try (StartWait wait = new StartWait(config, log, () -> isStopping)) {
             OwnName name = new OwnName(config);
@@ -191,6 +203,7 @@ public final class NodeMain {
             }
             node = ExchangeNode.startedAnew(
                     config, service, log, wait.takeMetrics(), name.address(), copier != null, clockRule);
+            node.forbidNewCluster(loss);
         } catch (IllegalStateException e) {
             log.error("refuses to start: " + e.getMessage(), null);
             return ExitCode.REFUSED;
@@ -408,6 +421,9 @@ public final class NodeMain {
                 pulse.beat(elections.wasReady);
                 room.poll(nowNs, warn);
                 note.poll(node.gate(), warn);
+                if (elections.wasReady && !isRunNoted) {
+                    noteRun();
+                }
             }
             idle.idle(work, nowNs);
         }
@@ -415,6 +431,19 @@ public final class NodeMain {
             takeSnapshot(node, idle);
         }
         awaitHandover(node, idle);
+    }
+
+    private void noteRun() {
+        isRunNoted = true;
+        try {
+            earlier.note();
+        } catch (IOException e) {
+            // Members refill each other, and their settings are often mounted read-only.
+            if (config.members().size() <= 1) {
+                log.warn(
+                        "cannot write " + e.getMessage() + ", so a later start cannot tell that the folder is missing");
+            }
+        }
     }
 
     private void awaitHandover(ExchangeNode node, NodeIdle idle) {

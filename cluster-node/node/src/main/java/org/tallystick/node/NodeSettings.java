@@ -1,16 +1,18 @@
 package org.tallystick.node;
 
+import io.aeron.logbuffer.FrameDescriptor;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -21,6 +23,7 @@ import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.consensus.ClockRule;
 import org.tallystick.node.consensus.Placement;
 import org.tallystick.node.driver.PinnedThreads;
+import org.tallystick.node.storage.Reseed;
 import org.tallystick.node.storage.StorageConfig;
 import org.tallystick.node.throttle.MessageRates;
 
@@ -30,14 +33,26 @@ import org.tallystick.node.throttle.MessageRates;
  * that begin with {@code aeron.} go to Aeron as they are.
  */
 public final class NodeSettings {
+    /** Keys that stored settings may have, and that have no effect. */
+    public static final Set<String> RETIRED = Set.of(SettingsNote.REQUIRE_KEYS, "whenEmpty");
+
     private static final String PROPERTY_PREFIX = "tallystick.";
+    private static final Set<Key> PATHS = Set.of(Key.FOLDER, Key.NODE_KEY, Key.LOG);
 
     private static final long KIBI = 1L << 10;
 
     private final Map<Key, String> values = new TreeMap<>();
     private final Map<Key, String> sources = new TreeMap<>();
 
-    private NodeSettings() {}
+    /** Null if there is none. */
+    private final Path file;
+
+    /** The keys that have two values in the file. */
+    private final List<String> repeated = new ArrayList<>();
+
+    private NodeSettings(Path file) {
+        this.file = file;
+    }
 
     public enum Key {
         FOLDER("folder", "path", "none: it must be set", "any", "where log, event stream and snapshots are kept"),
@@ -61,22 +76,16 @@ public final class NodeSettings {
                 "up to 63 letters, digits and . _ -",
                 "site to which leadership returns; the same on all members"),
         OPEN_NETWORK("openNetwork", "true or false", "false", "", "whether the node may listen beyond loopback"),
-        REQUIRE_KEYS(
-                "requireKeys",
-                "true or false",
-                "false on loopback, else true",
-                "",
-                "whether clients, readers and nodes without a key are rejected"),
         BOOTSTRAP_KEY(
                 "bootstrapKey",
                 "public key,...",
-                "none",
+                "none: it must be set with members",
                 "64 hexadecimal digits each",
                 "key that administers the exchange without being registered, until it is revoked"),
         NODE_KEY(
                 "nodeKey",
                 "path",
-                "none",
+                "none: it must be set with members",
                 "a readable private key",
                 "key with which the nodes authenticate each other; the same on all nodes"),
         DURABILITY("durability", "", "disk", "disk, memory", "what an acknowledged command survives"),
@@ -107,7 +116,12 @@ public final class NodeSettings {
                 "60s",
                 "heartbeatTimeout to 1h, above 1s",
                 "time after which a stalled part of the node, or client of its media driver, counts as dead"),
-        MAX_CONNECTIONS("maxConnections", "number", "1024", "1 to 10000", "most connections at once"),
+        MAX_CONNECTIONS(
+                "maxConnections",
+                "number",
+                "1024",
+                "members + 1 to 10000",
+                "most connections at once, of which each member takes one"),
         SHARED_MESSAGE_RATE(
                 "sharedMessageRate",
                 "number",
@@ -125,7 +139,7 @@ public final class NodeSettings {
                 "bytes",
                 "8k",
                 "1216 to 65504, by 32",
-                "maximum length of a datagram; the log keeps that of the first start"),
+                "maximum length of a datagram; more than 8k counts as 8k, and the log keeps that of the first start"),
         LOG_TERM_LENGTH(
                 "logTermLength",
                 "bytes",
@@ -137,7 +151,7 @@ public final class NodeSettings {
                 "bytes",
                 "1m",
                 "64k to 1g, a power of two",
-                "length of Aeron's term buffers for other streams"),
+                "length of Aeron's term buffers for other streams; 64k counts as 128k"),
         SHARED_MEMORY(
                 "sharedMemory",
                 "bytes",
@@ -186,12 +200,6 @@ public final class NodeSettings {
                 "none",
                 "the one that the node names when it refuses to start",
                 "accepts the loss of all log after this position; remove it after the start"),
-        WHEN_EMPTY(
-                "whenEmpty",
-                "",
-                "join",
-                "join, reseed, refuse",
-                "what a member does whose folder is empty; only with join can a majority of them begin a new cluster"),
         WARM_UP(
                 "warmUp",
                 "duration",
@@ -248,16 +256,17 @@ public final class NodeSettings {
 
     /** Reads all sources; the file may be null. Throws what is wrong, with source, key and what was expected. */
     public static NodeConfig read(Path file, Map<String, String> environment, Properties system) {
-        return from(file, environment, system).config();
+        return from(file, environment, system).config(false);
     }
 
     static NodeSettings from(Path file, Map<String, String> environment, Properties system) {
-        NodeSettings settings = new NodeSettings();
+        NodeSettings settings = new NodeSettings(file);
         if (file != null) {
-            settings.readFile(file, system);
+            settings.readFile(system);
         }
         settings.readEnvironment(environment);
         settings.readSystem(system);
+        settings.checkValues();
         settings.scrubRate();
         settings.maxBatchInterval();
         settings.warmUp();
@@ -316,21 +325,60 @@ public final class NodeSettings {
         return bytesOf(Key.SCRUB_RATE);
     }
 
-    private void readFile(Path file, Properties system) {
-        Properties properties = new Properties();
-        try (InputStream in = Files.newInputStream(file)) {
-            properties.load(in);
+    private void readFile(Properties system) {
+        byte[] bytes;
+        PropertyFile read;
+        try {
+            bytes = Files.readAllBytes(file);
+            read = PropertyFile.parse(bytes);
         } catch (NoSuchFileException e) {
             throw new IllegalArgumentException("there is no configuration file " + file, e);
         } catch (IOException | IllegalArgumentException e) {
             throw new IllegalArgumentException("cannot read " + file + ": " + e.getMessage(), e);
         }
-        for (String name : properties.stringPropertyNames()) {
+        read.values().forEach((name, value) -> {
             if (name.startsWith("aeron.")) {
-                system.putIfAbsent(name, properties.getProperty(name));
+                PropertyFile.checkPlain(file.toString(), name, value);
+                system.putIfAbsent(name, value);
             } else {
-                put(name, properties.getProperty(name), file.toString());
+                put(name, value, file.toString());
             }
+        });
+        read.repeated().stream().filter(name -> !RETIRED.contains(name)).forEach(repeated::add);
+        for (Key key : PATHS) {
+            values.computeIfPresent(
+                    key,
+                    (any, path) -> StatedPath.createdEarlier(bytes, key.text).orElse(path));
+        }
+    }
+
+    private void checkValues() {
+        values.forEach((key, value) -> {
+            if (PATHS.contains(key)) {
+                StatedPath.mistakeIn(value).ifPresent(mistake -> {
+                    throw new IllegalArgumentException(
+                            sources.get(key) + ": " + key.text + "=" + value + ": " + mistake);
+                });
+            } else {
+                PropertyFile.checkPlain(sources.get(key), key.text, value);
+            }
+        });
+    }
+
+    /** An ambiguous file still opens the data that it has created, but starts no empty node. */
+    private void checkUnambiguous(Path folder) {
+        if (!repeated.isEmpty() && Reseed.isEmpty(folder)) {
+            throw new IllegalArgumentException(
+                    file + ": " + repeated.get(0) + " appears twice. Remove one of the lines");
+        }
+        Path here = Path.of("").toAbsolutePath();
+        if (!folder.isAbsolute()
+                && file != null
+                && file.toString().equals(sources.get(Key.FOLDER))
+                && !here.equals(file.toAbsolutePath().normalize().getParent())
+                && Reseed.isEmpty(folder)) {
+            throw new IllegalArgumentException(file + ": folder=" + folder + " is relative, and the working directory "
+                    + here + " has no data there. Write the full path");
         }
     }
 
@@ -352,6 +400,9 @@ public final class NodeSettings {
     }
 
     private void put(String name, String value, String source) {
+        if (RETIRED.contains(name)) {
+            return;
+        }
         Key key = Key.of(name);
         if (key == null) {
             List<String> known = Stream.of(Key.values()).map(each -> each.text).toList();
@@ -362,20 +413,21 @@ public final class NodeSettings {
         sources.put(key, source);
     }
 
-    NodeConfig config() {
+    /** With {@code admitsNames}, the node requires no keys. No setting asks for that. */
+    NodeConfig config(boolean admitsNames) {
         String folder = values.get(Key.FOLDER);
         if (folder == null || folder.isEmpty()) {
             throw new IllegalArgumentException("'folder' is not set: where should the node keep its data?");
         }
+        checkUnambiguous(Path.of(folder));
         NodeConfig.Buffers buffers = NodeConfig.Buffers.DEFAULT;
         NodeConfig.Snapshots snapshots = NodeConfig.Snapshots.DEFAULT;
+        List<Member> members = of(Key.MEMBERS, List.of(), Member::parse);
         try {
             return NodeConfig.builder(Path.of(folder))
-                    .member(
-                            intOf(Key.MEMBER_ID, 0, 0, NodeConfig.MAX_MEMBERS - 1),
-                            of(Key.MEMBERS, List.of(), Member::parse))
+                    .member(intOf(Key.MEMBER_ID, 0, 0, NodeConfig.MAX_MEMBERS - 1), members)
                     .isOpenNetwork(booleanOf(Key.OPEN_NETWORK))
-                    .access(access())
+                    .access(access(admitsNames))
                     .durability(of(Key.DURABILITY, Durability.DISK, value -> oneOf(Durability.values(), value)))
                     .threading(
                             of(Key.THREADING, Threading.AUTO, value -> oneOf(Threading.values(), value)),
@@ -383,9 +435,9 @@ public final class NodeSettings {
                     .heartbeatTimeout(durationOf(Key.HEARTBEAT_TIMEOUT, null, "100ms", "60s"))
                     .connectionTimeout(durationOf(Key.CONNECTION_TIMEOUT, "10s", "1s", "1h"))
                     .stallTimeout(durationOf(Key.STALL_TIMEOUT, "60s", "100ms", "1h"))
-                    .maxConnections(intOf(Key.MAX_CONNECTIONS, 1024, 1, NodeConfig.MAX_CONNECTIONS))
+                    .maxConnections(intOf(Key.MAX_CONNECTIONS, 1024, members.size() + 1, NodeConfig.MAX_CONNECTIONS))
                     .buffers(new NodeConfig.Buffers(
-                            lengthOf(Key.MTU, buffers.mtuLength(), 1216, 65_504),
+                            of(Key.MTU, buffers.mtuLength(), NodeSettings::parseMtu),
                             lengthOf(Key.LOG_TERM_LENGTH, buffers.logTermLength(), 64 * KIBI, KIBI * KIBI * KIBI),
                             lengthOf(Key.TERM_LENGTH, buffers.termLength(), 64 * KIBI, KIBI * KIBI * KIBI),
                             lengthOf(Key.SEGMENT_LENGTH, buffers.segmentLength(), 64 * KIBI, KIBI * KIBI * KIBI),
@@ -402,7 +454,6 @@ public final class NodeSettings {
                             Key.ACCEPT_LOSS,
                             StorageConfig.NO_LOSS,
                             value -> within(Long.parseLong(value), 0, Long.MAX_VALUE)))
-                    .whenEmpty(of(Key.WHEN_EMPTY, WhenEmpty.JOIN, value -> oneOf(WhenEmpty.values(), value)))
                     .metricsAddress(of(Key.METRICS, null, Function.identity()))
                     .logFile(of(
                             Key.LOG,
@@ -416,9 +467,12 @@ public final class NodeSettings {
         }
     }
 
-    private AccessConfig access() {
+    private AccessConfig access(boolean admitsNames) {
+        // A node without members binds no port. As with an embedded exchange, only its own user reaches its memory.
+        boolean isEmbedded = Stream.of(Key.MEMBERS, Key.BOOTSTRAP_KEY)
+                .allMatch(key -> values.getOrDefault(key, "").isEmpty());
         return new AccessConfig(
-                of(Key.REQUIRE_KEYS, null, value -> booleanOf(Key.REQUIRE_KEYS)),
+                !admitsNames && !isEmbedded,
                 of(
                         Key.BOOTSTRAP_KEY,
                         List.of(),
@@ -492,6 +546,14 @@ public final class NodeSettings {
             }
         }
         throw new IllegalArgumentException();
+    }
+
+    private static int parseMtu(String text) {
+        long length = within(parseLength(text), 1216, 65_504);
+        if (length % FrameDescriptor.FRAME_ALIGNMENT != 0) {
+            throw new IllegalArgumentException();
+        }
+        return (int) length;
     }
 
     /** Reads a number of bytes: {@code 4096}, {@code 64k}, {@code 16m}, {@code 1g}. */

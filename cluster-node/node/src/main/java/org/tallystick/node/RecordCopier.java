@@ -3,7 +3,7 @@ package org.tallystick.node;
 import java.util.function.Consumer;
 
 /**
- * Copies another member's recordings for {@link WhenEmpty#RESEED}. The implementation is passed in, because the archive
+ * Copies another member's recordings for a node that has started empty. The implementation is passed in, because the archive
  * tools depend on this module.
  */
 @FunctionalInterface

@@ -22,6 +22,9 @@ public final class SettingsNote {
     /** The file with the cluster's id. It lies in a local cluster's directory, to outlive the nodes' data. */
     public static final String CLUSTER_ID = "cluster.id";
 
+    /** The entry that says whether the node required keys. Those of releases up to 0.5.0 may not have. */
+    public static final String REQUIRE_KEYS = "requireKeys";
+
     private static final String NAME = "settings.txt";
 
     /** Settings that belong to one member, to one start, or to sites that a restored cluster may not have. */
@@ -33,7 +36,6 @@ public final class SettingsNote {
             NodeSettings.Key.NODE_KEY,
             NodeSettings.Key.LOG,
             NodeSettings.Key.ACCEPT_LOSS,
-            NodeSettings.Key.WHEN_EMPTY,
             NodeSettings.Key.CPUS,
             NodeSettings.Key.METRICS);
 
@@ -99,9 +101,13 @@ public final class SettingsNote {
         }
     }
 
+    static boolean isInLocalCluster(Path folder) {
+        return Files.exists(folder.resolveSibling("cluster.properties"));
+    }
+
     /** Writes the settings, with the folder locked. A stale file could weaken a restore, so failure stops the start. */
     void write(Gate gate) {
-        values.put(NodeSettings.Key.REQUIRE_KEYS.text, Boolean.toString(gate.areKeysRequired()));
+        values.put(REQUIRE_KEYS, Boolean.toString(gate.areKeysRequired()));
         try {
             if (!values.equals(read(folder))) {
                 AtomicFile.of(folder.resolve(NAME), AtomicFile.DRAFT).forced().write(bytes(values));
@@ -118,7 +124,7 @@ public final class SettingsNote {
         }
         isClusterNoted = true;
         try {
-            if (Files.exists(folder.resolveSibling("cluster.properties"))
+            if (isInLocalCluster(folder)
                     && readClusterId(folder.getParent()) != gate.genesis().clusterId()) {
                 writeClusterId(folder.getParent(), gate.genesis().clusterId());
             }

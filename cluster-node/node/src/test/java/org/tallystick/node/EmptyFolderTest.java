@@ -52,7 +52,7 @@ class EmptyFolderTest {
 
     @Test
     void shouldElectNoMemberThatLacksWhatTheEmptyOneHadAcknowledged() {
-        startAll(WhenEmpty.RESEED);
+        startAll();
         int leader = leader();
         int behind = (leader + 1) % MEMBERS;
         int emptied = (leader + 2) % MEMBERS;
@@ -64,14 +64,14 @@ class EmptyFolderTest {
         long term = vote(behind);
         lose(emptied);
 
-        start(WhenEmpty.JOIN, behind, emptied);
+        start(behind, emptied);
         await(() -> vote(behind) > term + 1 && Reseed.hasStartedEmpty(stored(emptied).path) || isAnyReady());
 
         assertFalse(isAnyReady());
         assertEquals(-1, vote(emptied));
         assertTrue(waiting(emptied).contains("a working leader or for member " + leader), waiting(emptied));
 
-        start(WhenEmpty.JOIN, leader);
+        start(leader);
         awaitAllHave(end);
 
         assertNothingCutBefore(end, emptied);
@@ -79,47 +79,48 @@ class EmptyFolderTest {
 
     @Test
     void shouldBeginNoSecondClusterAfterTheLossOfTwoDisks() {
-        startAll(WhenEmpty.RESEED);
+        startAll();
         int kept = leader();
         stop(0, 1, 2);
         long end = StoredRecording.end(stored(kept).log());
         int[] lost = IntStream.range(0, MEMBERS).filter(id -> id != kept).toArray();
         lose(lost);
 
-        start(WhenEmpty.RESEED, lost);
+        start(lost);
         assertNoLeader();
         assertTrue(waiting(lost[0]).contains("only all members together"), waiting(lost[0]));
         stop(lost);
-        start(WhenEmpty.JOIN, kept);
+        start(kept);
         await(nodes[kept].node::isStarted);
-        start(WhenEmpty.JOIN, lost);
+        start(lost);
 
         awaitAllHave(end);
         assertNothingCutBefore(end, lost[0]);
     }
 
     @Test
-    void shouldStartMachinesOneByOne() {
-        start(WhenEmpty.JOIN, 0, 1);
-        await(() -> marked(0) > 0 && marked(1) > 0);
+    void shouldBeginNoClusterWhereAllHaveLostTheirDisks() {
+        for (int id = 0; id < MEMBERS; id++) {
+            nodes[id] = new RunningNode(config(id));
+            nodes[id].node.forbidNewCluster("mount its disk");
+            nodes[id].keepAfterFailure();
+            nodes[id].launch();
+        }
 
-        start(WhenEmpty.REFUSE, 2);
-        nodes[2].keepAfterFailure();
-        await(() -> nodes[2].node.failure() != null);
-        assertTrue(nodes[2].node.failure().getMessage().contains("'tally node reseed FILE'"));
-        stop(2);
-        assertFalse(Reseed.hasLog(stored(2).path));
+        Polling.await(() -> Arrays.stream(nodes).anyMatch(node -> node.node.failure() != null));
 
-        start(WhenEmpty.JOIN, 2);
-        awaitAllHave(marked(0));
+        assertTrue(Arrays.stream(nodes)
+                .anyMatch(node -> String.valueOf(node.node.failure()).contains("mount its disk")));
+        assertTrue(IntStream.range(0, MEMBERS).noneMatch(id -> Reseed.hasLog(stored(id).path)));
     }
 
     /** The test drives the node itself, so it sees the folder in the very duty cycle that makes the node ready. */
     @Test
     void shouldNotBeReadyWhileItsFolderSaysThatItLacksTheLog() {
-        start(WhenEmpty.JOIN, 0, 1);
-        await(() -> marked(0) > 0 && marked(1) > 0);
-        ExchangeNode late = new ExchangeNode(config(WhenEmpty.JOIN, 2));
+        startAll();
+        stop(2);
+        lose(2);
+        ExchangeNode late = new ExchangeNode(config(2));
         try {
             late.onStart();
             Polling.await(() -> Reseed.hasStartedEmpty(stored(2).path), late::doWork);
@@ -133,22 +134,22 @@ class EmptyFolderTest {
 
     @Test
     void shouldLetAnOperatorGiveUpAMemberThatIsLostForGood() {
-        startAll(WhenEmpty.JOIN);
+        startAll();
         stop(0, 1, 2);
         lose(1);
-        start(WhenEmpty.RESEED, 0, 1);
+        start(0, 1);
         await(() -> Reseed.hasStartedEmpty(stored(1).path));
         assertNoLeader();
 
         stop(1);
         Reseed.delete(stored(1).path, MEMBERS - 1);
-        start(WhenEmpty.RESEED, 1);
+        start(1);
 
         await(() -> nodes[0].node.isLeader() && nodes[1].node.isReady());
     }
 
-    private void startAll(WhenEmpty whenEmpty) {
-        start(whenEmpty, 0, 1, 2);
+    private void startAll() {
+        start(0, 1, 2);
         awaitAllHave(1);
     }
 
@@ -209,13 +210,13 @@ class EmptyFolderTest {
         RunningNode.await(nodes, condition);
     }
 
-    private void start(WhenEmpty whenEmpty, int... ids) {
+    private void start(int... ids) {
         for (int id : ids) {
-            nodes[id] = new RunningNode(config(whenEmpty, id)).launch();
+            nodes[id] = new RunningNode(config(id)).launch();
         }
     }
 
-    private NodeConfig config(WhenEmpty whenEmpty, int memberId) {
+    private NodeConfig config(int memberId) {
         List<Member> members = IntStream.range(0, MEMBERS)
                 .mapToObj(id -> new Member("127.0.0.1", firstPort + 10 * id))
                 .toList();
@@ -223,7 +224,6 @@ class EmptyFolderTest {
                 .durability(Durability.MEMORY)
                 .buffers(new NodeConfig.Buffers(8192, 1 << 20, 1 << 18, 1 << 22))
                 .heartbeatTimeout(HEARTBEAT_TIMEOUT)
-                .whenEmpty(whenEmpty)
                 .member(memberId, members)
                 .build();
     }

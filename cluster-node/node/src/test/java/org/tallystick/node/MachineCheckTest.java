@@ -61,7 +61,7 @@ class MachineCheckTest {
                 .isOpenNetwork(true);
         String refusal = assertThrows(IllegalStateException.class, () -> MachineCheck.checkAddresses(open.build(), any))
                 .getMessage();
-        assertTrue(refusal.contains("beyond loopback") && refusal.contains("requireKeys=false"), refusal);
+        assertTrue(refusal.contains("bootstrapKey is not set") && refusal.contains("tally keys new"), refusal);
 
         SigningKey key = SigningKey.generate();
         NodeConfig keyed = open.access(new AccessConfig(null, List.of(key.publicKey()), key))

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.logbuffer.FrameDescriptor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.engine.SnapshotSink;
 import org.tallystick.node.throttle.MessageRates;
 
 class NodeSettingsTest {
@@ -71,7 +73,7 @@ class NodeSettingsTest {
                 maxConnections=7
                 mtu=4096
                 logTermLength=1m
-                termLength=64k
+                termLength=256k
                 segmentLength=2m
                 snapshotInterval=1d
                 snapshotLogLength=1g
@@ -93,7 +95,7 @@ class NodeSettingsTest {
         assertEquals(Duration.ofMinutes(5), config.connectionTimeout());
         assertEquals(Duration.ofHours(1), config.stallTimeout());
         assertEquals(7, config.maxConnections());
-        assertEquals(new NodeConfig.Buffers(4096, 1 << 20, 64 << 10, 2 << 20), config.buffers());
+        assertEquals(new NodeConfig.Buffers(4096, 1 << 20, 256 << 10, 2 << 20), config.buffers());
         assertEquals(new NodeConfig.Snapshots(Duration.ofDays(1), 1L << 30, true, 5), config.snapshots());
         assertEquals(20L << 30, config.diskWarning());
         assertEquals(0, config.diskReserve());
@@ -144,18 +146,100 @@ class NodeSettingsTest {
                 "openNetwork=yes; expected true or false",
                 "heartbeatTimeout=99ms; expected duration, 100ms to 60s",
                 "heartbeatTimeout=300; expected duration",
-                "stallTimeout=200ms; shorter than the heartbeat timeout",
+                "stallTimeout=200ms; shorter than heartbeatTimeout",
                 "stallTimeout=1s; must be above 1 s",
                 "logTermLength=100k; not a power of two",
                 "logTermLength=2g; expected bytes, 64k to 1g",
                 "segmentLength=1m; segmentLength 1048576 < logTermLength",
-                "snapshotsKept=1; at least 2 snapshots",
+                "mtu=65536; mtu=65536, expected bytes, 1216 to 65504",
+                "mtu=1400; by 32",
+                "snapshotsKept=1; snapshotsKept: at least 2 snapshots",
                 "snapshotInterval=99999999999999999999s; expected duration",
             })
     void shouldSayWhatIsWrongAndWhatWasExpected(String line, String message) {
         IllegalArgumentException refusal =
                 assertThrows(IllegalArgumentException.class, () -> read("folder=/data\n" + line));
         assertTrue(refusal.getMessage().contains(message), refusal.getMessage());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            folder=/srv/node # on the fast disk | a comment needs a line of its own
+            folder=/srv/node ; fast             | a comment needs a line of its own
+            folder=/srv/node // fast            | a comment needs a line of its own
+            folder=~/node                       | ~ is not expanded
+            folder=$HOME/node                   | variables are not expanded
+            folder=/srv/${USER}/node            | variables are not expanded
+            folder="/srv/node"                  | without quotes
+            folder=C:\\users\\node              | forward slashes
+            folder=/srv\\data                   | forward slashes
+            folder=node                         | is relative
+            folder=/srv/a\\\\b                  | forward slashes
+            log=~/node.log                      | ~ is not expanded
+            nodeKey='/keys/nodes.key'           | without quotes
+            metrics=localhost:9100 # scraped    | a comment needs a line of its own
+            durability="disk"                   | without quotes
+            aeron.term.buffer.sparse.file=true # why | a comment needs a line of its own
+            """)
+    void shouldRefuseAValueThatDoesNotMeanWhatItShows(String line, String cause) {
+        assertRefused(line.startsWith("folder") ? line : "folder=/data\n" + line, cause);
+    }
+
+    @Test
+    void shouldRefuseTwoValuesOfAKeyAndALineThatSwallowsTheNext() {
+        assertRefused("folder=/data\ndurability=disk\ndurability=memory", "durability appears twice");
+        assertRefused("folder=/data\\\nmemberId=0", "end with a backslash");
+    }
+
+    @Test
+    void shouldReadAFileAsAnEditorSavesIt() throws IOException {
+        NodeConfig config = read("\uFEFF# node\r\nfolder = /srv/my node \r\nmtu=4k\t\r\nmtu=4k\r\n");
+
+        assertEquals(Path.of("/srv/my node"), config.folder());
+        assertEquals(4096, config.buffers().mtuLength());
+        assertEquals(
+                Map.of("folder", "/b\u00F6rse"),
+                PropertyFile.read(file("folder=/b\u00F6rse")).values());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"node # fast, node # fast", "$HOME, $HOME", "a\\data, adata"})
+    void shouldKeepAFolderThatAnEarlierReleaseCreated(String stated, String created) throws IOException {
+        Path existing = Files.createDirectory(folder.resolve(created));
+
+        assertEquals(existing, read("folder=" + folder + "/" + stated).folder());
+        assertEquals(
+                existing.resolve("node"), read("folder=" + existing + "/node").folder());
+    }
+
+    @Test
+    void shouldRequireKeysAndIgnoreRetiredSettings() throws IOException {
+        String member = "folder=/data\nmembers=127.0.0.1:20000\n";
+        NodeConfig config = read(member + "requireKeys=false\nwhenEmpty=join");
+
+        assertEquals(read(member), config);
+        assertTrue(config.access().areKeysRequired(config.self()));
+        assertThrows(IllegalStateException.class, () -> config.access().check(config.self()));
+    }
+
+    @Test
+    void shouldFitTheLongestMessageAndDatagramIntoTheShortestTerms() throws IOException {
+        NodeConfig.Buffers buffers = read("folder=/data\ntermLength=64k\nlogTermLength=64k\nmtu=65504")
+                .buffers();
+
+        assertTrue(FrameDescriptor.computeMaxMessageLength(buffers.termLength()) >= SnapshotSink.MAX_MESSAGE_LENGTH);
+        assertTrue(FrameDescriptor.computeMaxMessageLength(buffers.logTermLength()) >= buffers.mtuLength());
+    }
+
+    @Test
+    void shouldRefuseALimitThatLeavesNoConnectionForAClient() {
+        assertRefused("folder=/data\nmembers=localhost:20000\nmaxConnections=1", "maxConnections=1, expected");
+    }
+
+    private void assertRefused(String text, String cause) {
+        String message =
+                assertThrows(IllegalArgumentException.class, () -> read(text)).getMessage();
+        assertTrue(message.contains(cause), message);
     }
 
     @Test

@@ -44,7 +44,7 @@ class SiteSettingsTest {
     @Test
     void shouldKeepSitesOutOfBackups() {
         NodeSettings settings = ofSecondMember("b", "a");
-        NodeConfig config = settings.config();
+        NodeConfig config = settings.config(false);
 
         new SettingsNote(settings, config).write(new Gate(config.access(), config.self(), warning -> {}));
 

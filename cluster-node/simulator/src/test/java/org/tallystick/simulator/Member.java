@@ -180,6 +180,11 @@ final class Member implements EmptyMember.Listener {
     }
 
     @Override
+    public boolean onAllEmpty() {
+        return true;
+    }
+
+    @Override
     public void onWaiting(String reason) {
         cluster.trace(this, () -> String.valueOf(reason));
     }
@@ -255,7 +260,7 @@ final class Member implements EmptyMember.Listener {
         configure();
         TermGuard guard = PartialGuard.of(context, files.archiveSettings, this::correctTerms, rules);
         if (cluster.disks == Scenario.Disks.LOST && (hasStartedEmpty || files.listedTerm() == Aeron.NULL_VALUE)) {
-            guard.add(new EmptyMember(context, cluster.members.size(), true, hasStartedEmpty, this));
+            guard.add(new EmptyMember(context, cluster.members.size(), hasStartedEmpty, this));
         }
         if (cluster.scenario.hasWrongClocks()) {
             new MemberClocks(

@@ -56,7 +56,6 @@ class MovingMembersTest {
         TestCluster cluster = clusters.ofProcesses(
                 3,
                 how -> how.setting("heartbeatTimeout", "4s")
-                        .setting("requireKeys", "false")
                         .setting("mtu", "1216")
                         .hosts(IntStream.range(0, 3)
                                 .mapToObj(id -> new NodeHost(name(id), List.of(), List.of()))

@@ -68,9 +68,13 @@ class NamesTest {
     @Test
     void shouldRunWithoutAMemberWhoseNameIsUnknownAndFindItLater() throws Exception {
         prepare(3);
+        for (int id = 0; id < 3; id++) {
+            writeHosts(id, 0, 1, 2);
+        }
+        cluster.start();
+        List.of(2, 1, 0).forEach(id -> cluster.node(id).stop());
         writeHosts(0, 0, 1);
         writeHosts(1, 0, 1);
-        writeHosts(2, 0, 1, 2);
         cluster.node(0).start();
         cluster.node(1).start();
         cluster.awaitReady(0);

@@ -35,6 +35,8 @@ class PreferredSiteTest {
                 how -> how.setting("site", "a,b,c")
                         .setting("preferredSite", "a")
                         .setting("warmUp", "off"));
+        cluster.start();
+        List.of(0, 1, 2).forEach(id -> cluster.node(id).stop());
         cluster.node(1).start();
         cluster.node(2).start();
         int first = cluster.awaitLeader();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.tallystick.codecs.JvmFlags;
-import org.tallystick.node.NodeMain;
+import org.tallystick.node.KeylessNode;
 import org.tallystick.node.RunningFile;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalNode;
@@ -69,7 +69,10 @@ final class ProcessNode implements TestNode {
         String classPath = (firstClasses == null ? "" : firstClasses + File.pathSeparator) + TestJvm.CLASS_PATH;
         try {
             ProcessBuilder java = TestJvm.bare(
-                    flags, classPath, NodeMain.class.getName(), node.settings().toString());
+                    flags,
+                    classPath,
+                    KeylessNode.class.getName(),
+                    node.settings().toString());
             process = java.command(Stream.concat(launcher.stream(), java.command().stream())
                             .toList())
                     .redirectErrorStream(true)

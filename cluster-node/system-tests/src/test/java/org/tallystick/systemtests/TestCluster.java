@@ -11,8 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -21,6 +19,7 @@ import org.agrona.CloseHelper;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.node.ClientDriver;
+import org.tallystick.node.KeylessNode;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.Threading;
@@ -53,16 +52,14 @@ final class TestCluster implements AutoCloseable {
             nodes.add(
                     isOfProcesses
                             ? new ProcessNode(local, node)
-                            : new ThreadNode(
-                                    node.id(),
-                                    () -> NodeSettings.read(node.settings(), Map.of(), new Properties()),
-                                    lines));
+                            : new ThreadNode(node.id(), () -> KeylessNode.read(node.settings()), lines));
         }
     }
 
     /** How nodes of tests are run: small buffers, and as patient as a machine needs on which much else runs. */
     static LocalClusterConfig.Builder config(Path folder, int nodes) {
         return LocalClusterConfig.builder(folder)
+                .program(KeylessNode.class.getName())
                 .nodes(nodes)
                 .setting(NodeSettings.Key.HEARTBEAT_TIMEOUT.text, HEARTBEAT_TIMEOUT.toMillis() + "ms")
                 .setting(NodeSettings.Key.LOG_TERM_LENGTH.text, "4m")

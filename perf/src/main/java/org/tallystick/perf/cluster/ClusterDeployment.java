@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
+import org.tallystick.client.access.ClientKey;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Threading;
 import org.tallystick.node.counters.CounterValues;
@@ -82,7 +83,8 @@ final class ClusterDeployment implements Deployment {
                 cluster.ingressEndpoints(),
                 ANY_PORT,
                 EGRESS_STREAM_ID,
-                driver.idleStrategy());
+                driver.idleStrategy(),
+                ClientKey.read(cluster.folder().resolve(LocalCluster.DEVELOPMENT_KEY)));
     }
 
     /** Waits until nothing has changed for longer than an election could be hidden. */

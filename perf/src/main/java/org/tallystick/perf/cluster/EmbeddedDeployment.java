@@ -45,7 +45,8 @@ final class EmbeddedDeployment implements Deployment {
                 null,
                 EGRESS_CHANNEL,
                 EGRESS_STREAM_ID,
-                new Driving(node));
+                new Driving(node),
+                null);
     }
 
     @Override

@@ -67,14 +67,15 @@ public final class ExchangeClient implements Peer {
 
     static MarketClient connect(Access access, String participant) {
         return new MarketClient(new ConnectionConfig(
-                access.aeronFolder(),
-                access.ingressChannel(),
-                access.ingressEndpoints(),
-                access.egressChannel(),
-                access.egressStreamId(),
-                participant,
-                MarketClient.TIMEOUT,
-                access.idle()));
+                        access.aeronFolder(),
+                        access.ingressChannel(),
+                        access.ingressEndpoints(),
+                        access.egressChannel(),
+                        access.egressStreamId(),
+                        participant,
+                        MarketClient.TIMEOUT,
+                        access.idle())
+                .key(access.key()));
     }
 
     /** Connects one session to a new cluster, over a media driver of its own. */

@@ -28,7 +28,6 @@ import org.tallystick.client.internal.EventRecord;
 import org.tallystick.client.internal.WholeRecord;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.node.NodeConfig;
-import org.tallystick.node.NodeSettings;
 import org.tallystick.node.SettingsNote;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.simulation.venue.Dice;
@@ -43,7 +42,7 @@ import org.tallystick.testing.TestFiles;
 
 /** One shard's node and backup. Backups, the plans of purges, restores and reseeds are the real ones. */
 public final class ShardRecord implements ShardListener {
-    private static final String REQUIRE_KEYS = NodeSettings.Key.REQUIRE_KEYS.text;
+    private static final String REQUIRE_KEYS = SettingsNote.REQUIRE_KEYS;
 
     public final Venue venue;
     public final Shard shard;

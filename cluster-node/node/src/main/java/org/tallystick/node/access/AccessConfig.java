@@ -11,7 +11,7 @@ import org.tallystick.node.throttle.MessageRates;
 /**
  * A node's settings about who may send to it, and how much.
  *
- * @param requireKeys   whether names alone are refused; null to do so beyond loopback
+ * @param requireKeys   whether names alone are refused; null to do so beyond loopback. Settings give true
  * @param bootstrapKeys administer the exchange without being registered
  * @param nodeKey       with which the nodes prove themselves to each other; may be null
  * @param rates         of messages that a leader lets through
@@ -39,11 +39,11 @@ public record AccessConfig(
     /** Throws an {@link IllegalStateException} where keys are required, and the node has none. */
     public void check(Member self) {
         if (areKeysRequired(self) && (bootstrapKeys.isEmpty() || nodeKey == null)) {
-            throw new IllegalStateException((requireKeys == null
-                            ? "this node would listen beyond loopback, on " + self.host() + ","
-                            : "requireKeys is set")
-                    + " without keys: make two with 'tally keys new', and set bootstrapKey and nodeKey (docs/operating/keys.md)."
-                    + " While you upgrade a cluster that has no keys yet, set requireKeys=false");
+            throw new IllegalStateException(
+                    "a node needs two keys, and " + (bootstrapKeys.isEmpty() ? "bootstrapKey" : "nodeKey")
+                            + " is not set. Run 'tally keys new operator.key' and 'tally keys new nodes.key'. On every member, set"
+                            + " bootstrapKey to the public key of the first, and nodeKey to the path of the second"
+                            + " (docs/operating/keys.md)");
         }
     }
 

@@ -36,7 +36,6 @@ public final class EmptyMember {
 
     private final ConsensusModule.Context context;
     private final int members;
-    private final boolean needsAll;
     private final Listener listener;
     private final long canvassIntervalNs;
     private final Map<Integer, Log> stated = new TreeMap<>();
@@ -63,6 +62,9 @@ public final class EmptyMember {
         /** The cluster has a log that this member lacks. Returns whether the member continues. */
         boolean onClusterHasLog();
 
+        /** No member has a log. Returns whether this one helps to begin a new cluster. */
+        boolean onAllEmpty();
+
         /** What the member waits for; null for nothing. */
         void onWaiting(String reason);
 
@@ -79,15 +81,10 @@ public final class EmptyMember {
         }
     }
 
-    /**
-     * @param needsAll   false lets the member elect as usual while nobody has reported a log
-     * @param knowsOfLog whether an earlier process learned that the cluster has a log
-     */
-    public EmptyMember(
-            ConsensusModule.Context context, int members, boolean needsAll, boolean knowsOfLog, Listener listener) {
+    /** With {@code knowsOfLog}, an earlier process has learned that the cluster has a log. */
+    public EmptyMember(ConsensusModule.Context context, int members, boolean knowsOfLog, Listener listener) {
         this.context = context;
         this.members = members;
-        this.needsAll = needsAll;
         this.knowsOfLog = knowsOfLog;
         this.listener = listener;
         this.canvassIntervalNs = context.electionStatusIntervalNs();
@@ -110,13 +107,13 @@ public final class EmptyMember {
     boolean onCandidate(int memberId, long logTerm, long position) {
         Log log = new Log(memberId, logTerm, position);
         onStated(log);
-        return orSlowDown(mayFollow() && (isFree() || log.covers(needed)));
+        return orSlowDown(mayFollow() && log.covers(needed));
     }
 
     /** Returns whether the member may follow. */
     boolean onAnnouncement(int leaderId, long term, long position) {
         onStated(new Log(leaderId, term, position));
-        return orSlowDown(mayFollow() && (needed == null || term >= needed.term));
+        return orSlowDown(mayFollow() && term >= needed.term);
     }
 
     /**
@@ -153,6 +150,11 @@ public final class EmptyMember {
     boolean update(ElectionState state, ElectionInternals aeron, TermAdoption adoption, long timeNs) {
         nowNs = timeNs;
         if (needed == null && stated.size() == members - 1 && (!knowsOfLog || isBeyondBacklog(newcomerNs))) {
+            if (!knowsOfLog && !isStopped) {
+                // Also if the listener throws.
+                isStopped = true;
+                isStopped = !listener.onAllEmpty();
+            }
             need(Collections.max(stated.values(), Log.ORDER));
         }
         ElectionPhase phase = ElectionPhase.of(state);
@@ -165,7 +167,7 @@ public final class EmptyMember {
                 needed != null
                         && new Log(context.clusterMemberId(), adoption.listedTerm(), aeron.logEnd.get()).covers(needed);
             case CLOSED -> true;
-            default -> isFree();
+            default -> false;
         };
         if (isComplete && !isStopped) {
             context.appointedLeaderId(Aeron.NULL_VALUE).electionStatusIntervalNs(canvassIntervalNs);
@@ -173,7 +175,7 @@ public final class EmptyMember {
             listener.onComplete();
             return false;
         }
-        if (!isFree() && (state == ElectionState.NOMINATE || state == ElectionState.CANDIDATE_BALLOT)) {
+        if (state == ElectionState.NOMINATE || state == ElectionState.CANDIDATE_BALLOT) {
             aeron.restartElection("another member has a log, so this empty one withdraws its candidacy");
         }
         return true;
@@ -183,12 +185,8 @@ public final class EmptyMember {
         return nowNs - firstNs >= context.leaderHeartbeatTimeoutNs();
     }
 
-    private boolean isFree() {
-        return !needsAll && !knowsOfLog;
-    }
-
     private boolean mayFollow() {
-        return !isStopped && (isFree() || needed != null);
+        return !isStopped && needed != null;
     }
 
     private void onStated(Log log) {
@@ -223,7 +221,7 @@ public final class EmptyMember {
 
     private void onChange() {
         // Aeron's candidates are those for whom no other leader is appointed.
-        context.appointedLeaderId(isFree() ? Aeron.NULL_VALUE : (context.clusterMemberId() + 1) % members);
+        context.appointedLeaderId((context.clusterMemberId() + 1) % members);
         String reason = reason();
         if (!isStopped && !Objects.equals(reason, said)) {
             said = reason;
@@ -232,7 +230,7 @@ public final class EmptyMember {
     }
 
     private String reason() {
-        if (isFree() || needed != null && !knowsOfLog) {
+        if (needed != null && !knowsOfLog) {
             return null;
         }
         if (needed != null) {

@@ -2,7 +2,6 @@ package org.tallystick.node.local;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,10 +22,9 @@ import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
-import org.tallystick.node.PropertyKeys;
+import org.tallystick.node.PropertyFile;
 import org.tallystick.node.StoredThreading;
 import org.tallystick.node.Threading;
-import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.storage.WholeFile;
 
 /**
@@ -58,6 +56,17 @@ record ClusterFile(
     private static final String LAUNCHER_PREFIX = "launcher.";
     private static final String FLAGS_PREFIX = "jvmFlags.";
     private static final Pattern PORT_OFFSET = Pattern.compile("(.+:)\\+([5-8])");
+
+    private static final List<String> KEYS = List.of(
+            "program",
+            "nodes",
+            "basePort",
+            "durability",
+            "threading",
+            StoredThreading.AUTO_KEY,
+            "heap",
+            LocalCluster.OWN_NODE,
+            "jvmFlags");
 
     /** Settings that are the cluster's own matter. */
     private static final Set<NodeSettings.Key> OWN = Set.of(
@@ -228,24 +237,18 @@ record ClusterFile(
         node.putIfAbsent(NodeSettings.Key.NODE_KEY.text, nodeKey.toString());
     }
 
-    boolean areKeysRequired() {
-        String stated = settings.get(NodeSettings.Key.REQUIRE_KEYS.text);
-        return stated == null
-                ? AccessConfig.DEFAULT.areKeysRequired(members().get(0))
-                : Boolean.parseBoolean(stated.strip());
-    }
-
     /** @throws LocalClusterException where there is none, or it cannot be read */
     static ClusterFile read(Path folder) {
         Path file = folder.resolve(NAME);
-        Properties from = new Properties();
-        try (InputStream in = Files.newInputStream(file)) {
-            from.load(in);
+        try {
+            Properties from = PropertyFile.read(file).toProperties();
             StoredThreading.decode(from);
             Map<String, String> settings = new TreeMap<>();
             for (String name : from.stringPropertyNames()) {
                 if (name.startsWith(SETTING_PREFIX)) {
                     settings.put(name.substring(SETTING_PREFIX.length()), from.getProperty(name));
+                } else if (KEYS.contains(name)) {
+                    PropertyFile.checkPlain(NAME, name, from.getProperty(name));
                 }
             }
             int nodes = Integer.parseInt(required(from, "nodes"));
@@ -275,23 +278,13 @@ record ClusterFile(
     }
 
     static List<String> warnings(Path folder) {
-        List<String> keys = List.of(
-                "program",
-                "nodes",
-                "basePort",
-                "durability",
-                "threading",
-                StoredThreading.AUTO_KEY,
-                "heap",
-                LocalCluster.OWN_NODE,
-                "jvmFlags");
-        return PropertyKeys.warnings(
+        return PropertyFile.warnings(
                 folder.resolve(NAME),
-                key -> keys.contains(key)
+                key -> KEYS.contains(key)
                         || Stream.of(SETTING_PREFIX, HOST_PREFIX, LAUNCHER_PREFIX, FLAGS_PREFIX)
                                 .anyMatch(key::startsWith),
                 Stream.concat(
-                                keys.stream(),
+                                KEYS.stream(),
                                 Stream.of(NodeSettings.Key.values()).map(key -> SETTING_PREFIX + key.text))
                         .toList());
     }

@@ -24,12 +24,14 @@ import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.node.Durability;
+import org.tallystick.node.EarlierRun;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
+import org.tallystick.node.SettingsNote;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.status.RemoteCluster;
 import org.tallystick.node.status.StatusReader;
-import org.tallystick.node.storage.LogEntries;
+import org.tallystick.node.storage.Reseed;
 
 /**
  * A cluster whose nodes are processes of this machine, described by a folder: {@code cluster.properties}, and of each
@@ -272,9 +274,12 @@ public final class LocalCluster implements AutoCloseable {
         return ClusterFile.read(folder).durability();
     }
 
-    /** Whether the settings refuse clients without a key; a node reads them when it starts. */
+    /** Whether all nodes refuse clients without a key. Only one that an earlier release has started may not. */
     public boolean areKeysRequired() {
-        return ClusterFile.read(folder).areKeysRequired();
+        return nodes.stream()
+                .filter(node -> processes.get(node.id()).isRunning())
+                .map(node -> SettingsNote.read(node.folder()).get(SettingsNote.REQUIRE_KEYS))
+                .noneMatch("false"::equals);
     }
 
     /** The keys and the access rule in the nodes' settings, as they were last written. */
@@ -328,6 +333,7 @@ public final class LocalCluster implements AutoCloseable {
     List<Integer> start(List<Integer> ids, Map<String, String> overrides) {
         return locking(folder, TIMEOUT, () -> {
             ClusterFile file = ClusterFile.read(folder);
+            checkNotLost();
             List<Integer> started = new ArrayList<>();
             for (int id : ids) {
                 NodeProcess process = processes.get(checked(id));
@@ -533,7 +539,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Only the warm-up is inherited from the caller, unless the cluster sets it: a test suite turns it off once. */
     private Map<String, String> environment(ClusterFile file, Map<String, String> overrides) {
-        Map<String, String> variables = new HashMap<>(whenEmpty(file));
+        Map<String, String> variables = new HashMap<>();
         NodeSettings.Key key = NodeSettings.Key.WARM_UP;
         if (!file.settings().containsKey(key.text)) {
             variables.computeIfAbsent(key.variable(), System::getenv);
@@ -542,16 +548,14 @@ public final class LocalCluster implements AutoCloseable {
         return variables;
     }
 
-    /** Where any node has a log, empty ones must not begin a new cluster while that node is slow to start. */
-    private Map<String, String> whenEmpty(ClusterFile file) {
-        NodeSettings.Key key = NodeSettings.Key.WHEN_EMPTY;
-        boolean hasLog = nodes.stream()
-                .anyMatch(node -> new LogEntries(node.folder().resolve("cluster"))
-                                .file()
-                                .toFile()
-                                .length()
-                        > 0);
-        return hasLog && !file.settings().containsKey(key.text) ? Map.of(key.variable(), "reseed") : Map.of();
+    /** Refuses before a start creates the nodes' folders, which a disk that is mounted later would hide. */
+    private void checkNotLost() {
+        if (!isSpread() && nodes.stream().allMatch(node -> Reseed.isEmpty(node.folder()))) {
+            String loss = new EarlierRun(null, nodes.get(0).folder()).loss();
+            if (loss != null) {
+                throw new LocalClusterException(loss);
+            }
+        }
     }
 
     private int checked(int id) {

@@ -1,7 +1,6 @@
 package org.tallystick.node.local;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -14,7 +13,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.function.BooleanSupplier;
 import org.tallystick.node.Member;
-import org.tallystick.node.PropertyKeys;
+import org.tallystick.node.PropertyFile;
 import org.tallystick.node.driver.SharedMemory;
 
 /**
@@ -140,13 +139,13 @@ public final class LocalFeed {
     }
 
     private Properties read() {
-        Properties properties = new Properties();
-        try (InputStream in = Files.newInputStream(settings)) {
-            properties.load(in);
+        try {
+            PropertyFile file = PropertyFile.read(settings);
+            file.values().forEach((key, value) -> PropertyFile.checkPlain(settings.toString(), key, value));
+            return file.toProperties();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return properties;
     }
 
     /** Waits until its port takes connections. Returns false if it has ended, or is not that far in time. */
@@ -224,6 +223,6 @@ public final class LocalFeed {
 
     static List<String> warnings(Path cluster) {
         List<String> keys = List.of(HEAP, KEEP);
-        return PropertyKeys.warnings(cluster.resolve(SETTINGS), keys::contains, keys);
+        return PropertyFile.warnings(cluster.resolve(SETTINGS), keys::contains, keys);
     }
 }

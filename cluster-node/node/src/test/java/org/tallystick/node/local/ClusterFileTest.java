@@ -208,13 +208,13 @@ final class ClusterFileTest {
     @Test
     void shouldNameKeysWithoutEffect() throws IOException {
         Path file = Files.writeString(
-                folder.resolve("cluster.properties"), "heap=1g\nrequireKeys=true\nset.mtu=8k\nheap=2g");
+                folder.resolve("cluster.properties"), "heap=1g\nsnapshotsKept=3\nset.mtu=8k\nheap=2g");
         Path feed = Files.writeString(
                 Files.createDirectory(folder.resolve("shard-1")).resolve("feed.properties"), "kep=1d");
         assertEquals(
                 List.of(
-                        file + ": unknown key, ignored: requireKeys (did you mean set.requireKeys?)",
                         file + ": heap appears twice, and its earlier value is ignored",
+                        file + ": unknown key, ignored: snapshotsKept (did you mean set.snapshotsKept?)",
                         feed + ": unknown key, ignored: kep (did you mean keep?)"),
                 LocalShards.warnings(folder));
     }
