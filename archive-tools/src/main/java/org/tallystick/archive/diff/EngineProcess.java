@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.codecs.internal.InheritedCollector;
 import org.tallystick.node.storage.CurrentFrame;
 import org.tallystick.node.storage.StorageException;
 
@@ -40,7 +41,7 @@ final class EngineProcess extends CurrentFrame {
         buffer = new UnsafeBuffer(bytes);
         flags = FrameDescriptor.UNFRAGMENTED;
         errors = Files.createTempFile("tallystick-engine-", ".log");
-        process = new ProcessBuilder(
+        process = InheritedCollector.removeFrom(new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "--add-opens",
                         "java.base/jdk.internal.misc=ALL-UNNAMED",
@@ -52,7 +53,7 @@ final class EngineProcess extends CurrentFrame {
                         expand(classPath) + File.pathSeparator + System.getProperty("java.class.path"),
                         EngineMain.class.getName(),
                         folder.toAbsolutePath().toString(),
-                        Long.toString(limit))
+                        Long.toString(limit)))
                 .redirectError(errors.toFile())
                 .start();
         in = new DataInputStream(new BufferedInputStream(process.getInputStream(), EngineMain.BUFFER_LENGTH));

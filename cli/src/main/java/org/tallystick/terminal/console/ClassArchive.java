@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.tallystick.codecs.internal.InheritedCollector;
 
 /**
  * Adds the classes that a command has loaded to the class-data archive from which later commands start. The launcher chooses
@@ -98,7 +99,8 @@ public final class ClassArchive {
                 .directory(loaded.getParent().toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(loaded.resolveSibling("dump.log").toFile());
-        Process dump = builder.start();
+        // Most collectors could not use an archive that ZGC has written.
+        Process dump = InheritedCollector.removeFrom(builder).start();
         Runtime.getRuntime().addShutdownHook(new Thread(dump::destroyForcibly));
         if (dump.waitFor(DUMP_TIMEOUT_S, TimeUnit.SECONDS) && dump.exitValue() == 0) {
             // A JVM may crash on an archive that is incomplete.

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.codecs.internal.InheritedCollector;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.NodeHost;
@@ -28,7 +29,7 @@ public record ClientDriverProcess(Process process, String folder) implements Aut
     /** Starts it and waits until it can be used. */
     public static ClientDriverProcess start(NodeHost host, Path in) throws IOException {
         File log = in.resolve("client.log").toFile();
-        Process process = new ProcessBuilder(host.command(ClientDriverProcess.class))
+        Process process = InheritedCollector.removeFrom(new ProcessBuilder(host.command(ClientDriverProcess.class)))
                 .directory(in.toFile())
                 .redirectError(log)
                 .start();

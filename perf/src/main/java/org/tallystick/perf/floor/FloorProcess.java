@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.tallystick.codecs.internal.InheritedCollector;
 
 /** Starts a {@link FloorNode}, which ends with this process at the latest. */
 final class FloorProcess implements AutoCloseable {
@@ -43,7 +44,7 @@ final class FloorProcess implements AutoCloseable {
         }
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), FloorNode.class.getName()));
         command.addAll(List.of(log.toString(), Boolean.toString(isSynced), Integer.toString(followers)));
-        process = new ProcessBuilder(command).start();
+        process = InheritedCollector.removeFrom(new ProcessBuilder(command)).start();
     }
 
     long pid() {

@@ -8,12 +8,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.codecs.internal.InheritedCollector;
 
 /** Runs each step in a JVM like this one, whose main class takes the arguments; one that hangs takes no other with it. */
 public record StepProcess(String mainClass) implements Step.Runner {
     @Override
     public int run(Step step, Path out, Path log, Duration limit) throws IOException {
-        Process process = new ProcessBuilder(command(step, out))
+        Process process = InheritedCollector.removeFrom(new ProcessBuilder(command(step, out)))
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.codecs.internal.InheritedCollector;
 
 /** Runs commands of one build through its {@code tally} script. Their input and output are files in a folder. */
 record Launcher(Path script, Path folder) {
@@ -40,7 +41,7 @@ record Launcher(Path script, Path folder) {
         // The user's own key and participant belong to another cluster.
         builder.environment().keySet().removeIf(name -> name.startsWith("TALLY_"));
         long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(TIMEOUT_MINUTES);
-        Process process = builder.start();
+        Process process = InheritedCollector.removeFrom(builder).start();
         try {
             while (process.isAlive()) {
                 if (System.nanoTime() - deadlineNs > 0) {

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.codecs.JvmFlags;
+import org.tallystick.codecs.internal.InheritedCollector;
 
 /** Runs {@code tally} in another JVM, from this one's class path. */
 public final class TallyProcess {
@@ -30,6 +31,6 @@ public final class TallyProcess {
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
         // The user's own key and participant belong to another cluster.
         builder.environment().keySet().removeIf(name -> name.startsWith("TALLY_"));
-        return builder;
+        return InheritedCollector.removeFrom(builder);
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.tallystick.codecs.JvmFlags;
+import org.tallystick.codecs.internal.InheritedCollector;
 import org.tallystick.node.driver.KnownSenders;
 
 /**
@@ -17,6 +18,8 @@ import org.tallystick.node.driver.KnownSenders;
 final class NodeCommandLine {
     /** One thread that collects, on a machine whose cores the nodes need themselves. */
     private static final String COLLECTOR = "-XX:+UseSerialGC";
+
+    private static final List<String> STOP_THE_WORLD = List.of(COLLECTOR, "-XX:+UseParallelGC");
 
     /**
      * Nearly all that a growing state allocates survives, so with the serial or the parallel collector, the size of the
@@ -57,7 +60,7 @@ final class NodeCommandLine {
         List<String> all = new ArrayList<>(flags);
         all.addAll(host.jvmFlags());
         // The other servers that name a collector keep its usual young generation.
-        if (all.contains(COLLECTOR) || all.contains("-XX:+UseParallelGC")) {
+        if (all.stream().anyMatch(STOP_THE_WORLD::contains)) {
             all.addAll(0, YOUNG_GENERATION);
         }
         command.addAll(java(program, heap, all, List.of(settings.toString())));
@@ -70,9 +73,10 @@ final class NodeCommandLine {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JvmFlags.REQUIRED);
         command.add(KnownSenders.FLAG);
-        if (flags.stream().noneMatch(NodeCommandLine::isCollector)) {
-            command.add(COLLECTOR);
-            command.addAll(YOUNG_GENERATION);
+        if (flags.stream().noneMatch(InheritedCollector::isCollector)) {
+            String collector = InheritedCollector.in(System.getenv()).orElse(COLLECTOR);
+            command.add(collector);
+            command.addAll(STOP_THE_WORLD.contains(collector) ? YOUNG_GENERATION : List.of());
         }
         command.addAll(FLAGS);
         if (hasHugePagesOnRequest()) {
@@ -103,11 +107,6 @@ final class NodeCommandLine {
         } catch (IOException e) {
             return false;
         }
-    }
-
-    /** A JVM takes one choice of collector only. */
-    private static boolean isCollector(String flag) {
-        return flag.matches("-XX:\\+Use\\w+GC");
     }
 
     private static long bytes(String heap) {

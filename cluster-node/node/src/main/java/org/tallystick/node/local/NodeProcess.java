@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.tallystick.codecs.internal.InheritedCollector;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.RunningFile;
 
@@ -93,7 +94,7 @@ final class NodeProcess {
         }
         builder.environment().keySet().removeIf(variable -> variable.startsWith("TALLY_"));
         builder.environment().putAll(variables);
-        return builder.start();
+        return InheritedCollector.removeFrom(builder).start();
     }
 
     /** The process, where it lives. */

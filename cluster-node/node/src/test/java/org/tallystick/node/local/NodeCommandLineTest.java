@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,26 @@ final class NodeCommandLineTest {
         assertEquals(
                 LauncherFlags.effective(command(heap, flags)),
                 LauncherFlags.of(home, "-Xmx" + heap + " " + String.join(" ", flags), "node", "run"));
+    }
+
+    @Tag("process")
+    @ParameterizedTest
+    @CsvSource({
+        "JAVA_TOOL_OPTIONS, '', G1",
+        "JDK_JAVA_OPTIONS, '', G1",
+        "_JAVA_OPTIONS, '', G1",
+        "JAVA_TOOL_OPTIONS, -XX:+UseParallelGC, Parallel",
+        "_JAVA_OPTIONS, -XX:+UseSerialGC, Serial"
+    })
+    void shouldGetOneCollectorFromTheLauncherAndJavasVariables(
+            String variable, String own, String collector, @TempDir Path home) throws Exception {
+        List<String> words = LauncherFlags.launch(
+                home, Map.of(variable, "-Dkept=1\t-XX:+UseG1GC", "TALLY_JAVA_OPTS", own), "node", "run");
+
+        assertEquals(
+                List.of("-XX:+Use" + collector + "GC"),
+                words.stream().filter(word -> word.endsWith("GC")).distinct().toList());
+        assertTrue(words.contains("-Dkept=1"), words::toString);
     }
 
     @Test
