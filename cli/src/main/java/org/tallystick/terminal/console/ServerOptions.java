@@ -2,6 +2,7 @@ package org.tallystick.terminal.console;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import org.tallystick.codecs.internal.Addresses;
 import picocli.CommandLine.Option;
 
 /** The options of every gateway: where it listens, and where it keeps its files. Each command states its defaults. */
@@ -28,7 +29,8 @@ public class ServerOptions extends SharedOptions {
     /** Reads {@code HOST:PORT} without resolving it, and throws an {@link IllegalArgumentException} for any other text. */
     public static InetSocketAddress address(String text) {
         if (!text.matches("([^\\s:/\\[\\]]+|\\[\\S+]):\\d{1,5}") || portOf(text) > MAX_PORT) {
-            throw new IllegalArgumentException(text + ": expected HOST:PORT, with a port up to " + MAX_PORT);
+            throw new IllegalArgumentException(
+                    text + ": expected HOST:PORT, with a port up to " + MAX_PORT + Addresses.bracketHint(text));
         }
         return InetSocketAddress.createUnresolved(text.substring(0, text.lastIndexOf(':')), portOf(text));
     }

@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.internal.Addresses;
 import org.tallystick.codecs.internal.Spelling;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.local.LocalClusterConfig;
@@ -95,11 +96,12 @@ final class VenueFile {
         hosts = new VenueHosts(conf, nodes, feeds);
         durability = conf.get(DURABILITY, "disk", "disk|memory", "disk or memory");
         threading = conf.get(THREADING, null, "auto|quiet|local|dedicated", "auto, quiet, local or dedicated");
-        metrics = conf.get(
+        metrics = Addresses.bracketed(conf.get(METRICS, Part.LOOPBACK));
+        conf.require(
+                metrics.matches("(?!(" + ForeignSyntax.SWITCHES + "|all|\\d+|\\[[^:]*])$)(" + HOST + ")"),
                 METRICS,
-                Part.LOOPBACK,
-                "(?!(" + ForeignSyntax.SWITCHES + "|all|\\d+|\\[[^:]*])$)(" + HOST + ")",
-                "a host without a port: 127.0.0.1, another address of this machine, or 0.0.0.0 for all");
+                "expected a host without a port: 127.0.0.1, another address of this machine, or 0.0.0.0 for all, but found '"
+                        + metrics + "'");
         String open = NODE_PREFIX + NodeSettings.Key.OPEN_NETWORK.text;
         conf.require(
                 !hasOpenMetrics() || "true".equals(conf.get(open, "true")),
@@ -263,7 +265,7 @@ final class VenueFile {
                     port >= 1 && port <= maxPort,
                     key,
                     "expected HOST:PORT with a port from 1 to " + maxPort + ", or off, but found '" + text
-                            + "'. Several read 127.0.0.1:8080, 127.0.0.1:8081");
+                            + "'. Several read 127.0.0.1:8080, 127.0.0.1:8081" + Addresses.bracketHint(text));
             all.add(InetSocketAddress.createUnresolved(
                     Objects.requireNonNullElse(address.group(1), Part.LOOPBACK), port));
         }

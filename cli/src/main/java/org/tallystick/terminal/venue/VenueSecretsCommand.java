@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.tallystick.archive.internal.TextTable;
+import org.tallystick.codecs.internal.Addresses;
 import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.terminal.backup.SettingFiles;
 import org.tallystick.terminal.console.ExitCodes;
@@ -42,6 +43,7 @@ final class VenueSecretsCommand extends VenueJob {
     int run() throws IOException {
         Venue venue = read();
         venue.file.conf.require(venue.isSpread(), VenueHosts.KEY, "on one machine, 'up' creates and uses all secrets");
+        host = host == null ? null : Addresses.bracketed(host);
         check(host == null || !creates, "Give HOST or --create, not both");
         check(
                 host == null || venue.file.hosts.all().contains(host),

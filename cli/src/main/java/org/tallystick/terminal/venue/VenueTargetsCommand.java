@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.tallystick.codecs.internal.Addresses;
 import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -34,6 +35,7 @@ final class VenueTargetsCommand extends VenueJob {
 
     @Override
     int run() throws IOException {
+        host = host == null ? null : Addresses.bracketed(host);
         check(
                 host == null || host.matches(VenueFile.HOST),
                 "--host " + host + ": expected a name or an address, without a port");

@@ -3,6 +3,7 @@ package org.tallystick.node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.tallystick.codecs.internal.Addresses;
 
 /** A member's host, and the first, 1 to 65531, of its ports: ingress, consensus, log, catch-up and archive. */
 public record Member(String host, int basePort) {
@@ -29,8 +30,9 @@ public record Member(String host, int basePort) {
         List<Member> members = new ArrayList<>();
         for (String part : text.split(",", -1)) {
             int colon = part.lastIndexOf(':');
-            if (colon < 1) {
-                throw new IllegalArgumentException("'" + part + "' is not host:port");
+            String hint = Addresses.bracketHint(part);
+            if (colon < 1 || !hint.isEmpty()) {
+                throw new IllegalArgumentException("'" + part + "' is not host:port" + hint);
             }
             try {
                 members.add(new Member(

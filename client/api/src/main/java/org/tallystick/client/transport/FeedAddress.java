@@ -1,11 +1,9 @@
 package org.tallystick.client.transport;
 
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.List;
-import java.util.stream.Stream;
 import org.tallystick.codecs.InternalApi;
+import org.tallystick.codecs.internal.Addresses;
 
 /** Validates and resolves the {@code host:port} address of a feed process. */
 @InternalApi
@@ -14,8 +12,9 @@ public final class FeedAddress {
 
     /** Throws an {@link IllegalArgumentException} unless the address is {@code host:port}, with a port up to 65535. */
     public static void check(String address) {
-        if (!address.matches("[^\\s|,]+:[1-9]\\d{0,4}") || portOf(address) > Character.MAX_VALUE) {
-            throw new IllegalArgumentException("'" + address + "' is not host:port");
+        String hint = Addresses.bracketHint(address);
+        if (!address.matches("[^\\s|,]+:[1-9]\\d{0,4}") || !hint.isEmpty() || portOf(address) > Character.MAX_VALUE) {
+            throw new IllegalArgumentException("'" + address + "' is not host:port" + hint);
         }
     }
 
@@ -30,13 +29,9 @@ public final class FeedAddress {
     }
 
     static List<InetSocketAddress> resolveAll(String address) {
-        try {
-            return Stream.of(InetAddress.getAllByName(hostOf(address)))
-                    .map(host -> new InetSocketAddress(host, portOf(address)))
-                    .toList();
-        } catch (UnknownHostException e) {
-            return List.of();
-        }
+        return Addresses.of(hostOf(address)).stream()
+                .map(host -> new InetSocketAddress(host, portOf(address)))
+                .toList();
     }
 
     static String hostOf(String address) {

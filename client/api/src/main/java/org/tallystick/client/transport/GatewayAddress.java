@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tallystick.codecs.InternalApi;
+import org.tallystick.codecs.internal.Addresses;
 
 /**
  * The addresses of binary gateways, with the certificates, cluster and shard that a client expects. Configurations
@@ -62,7 +63,8 @@ public record GatewayAddress(boolean isTls, List<String> hosts, Path trust, long
         }
         Matcher parts = HOST.matcher(part);
         if (!parts.matches() || part.startsWith("[") && !isIpv6(parts.group(1))) {
-            throw bad(text, "expected HOST, HOST:PORT or [IPv6]:PORT, not '" + part + "'");
+            throw bad(
+                    text, "expected HOST, HOST:PORT or [IPv6]:PORT, not '" + part + "'" + Addresses.bracketHint(part));
         }
         int port = parts.group(2) == null ? DEFAULT_PORT : Integer.parseInt(parts.group(2));
         if (port < 1 || port > Character.MAX_VALUE) {

@@ -2,7 +2,6 @@ package org.tallystick.node.driver;
 
 import io.aeron.driver.NameResolverAgent;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.security.Security;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -17,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.tallystick.codecs.internal.Addresses;
 import org.tallystick.codecs.internal.Daemons;
 
 /**
@@ -64,7 +64,7 @@ public final class HostNames implements NameResolverAgent {
 
     /** {@code warnings} hears of a name that has lost or changed its address. */
     public HostNames(Duration longestWait, Consumer<String> warnings) {
-        this(longestWait, warnings, HostNames::addressesOf);
+        this(longestWait, warnings, Addresses::of);
     }
 
     /** {@code lookup} gives the addresses of a name, if it has any. */
@@ -175,13 +175,5 @@ public final class HostNames implements NameResolverAgent {
     @Override
     public void onClose() {
         threads.shutdownNow();
-    }
-
-    private static List<InetAddress> addressesOf(String name) {
-        try {
-            return List.of(InetAddress.getAllByName(name));
-        } catch (UnknownHostException | IllegalArgumentException e) {
-            return List.of();
-        }
     }
 }

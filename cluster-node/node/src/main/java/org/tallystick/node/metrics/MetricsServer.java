@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import org.agrona.concurrent.status.CountersReader;
+import org.tallystick.codecs.internal.Addresses;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.CountersFile;
 import org.tallystick.node.memory.MemoryAdvice;
@@ -166,7 +167,8 @@ public final class MetricsServer implements AutoCloseable {
         try {
             return InetAddress.getByName(host);
         } catch (UnknownHostException e) {
-            throw new IllegalStateException("metrics=" + text + ": host '" + host + "' is not known", e);
+            throw new IllegalStateException(
+                    "metrics=" + text + ": host '" + host + "' is not known" + Addresses.bracketHint(text), e);
         }
     }
 }
