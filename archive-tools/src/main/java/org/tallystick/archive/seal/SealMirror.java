@@ -37,6 +37,7 @@ import org.tallystick.archive.proof.SealState;
 import org.tallystick.client.seal.SealKey;
 import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.codecs.internal.Daemons;
+import org.tallystick.codecs.internal.SourceAddress;
 
 /**
  * Keeps a copy of a seal for a gateway that has no sealer beside it. The copy follows one {@link SealServer}, and the next if that
@@ -134,7 +135,8 @@ public final class SealMirror implements AutoCloseable {
     private void follow(InetSocketAddress sealer) throws IOException {
         try (Socket socket = new Socket()) {
             connection = socket;
-            socket.connect(new InetSocketAddress(sealer.getHostString(), sealer.getPort()), CONNECT_TIMEOUT_MS);
+            SourceAddress.connect(
+                    socket, new InetSocketAddress(sealer.getHostString(), sealer.getPort()), CONNECT_TIMEOUT_MS);
             socket.setSoTimeout(SealServer.TIMEOUT_MS);
             socket.setTcpNoDelay(true);
             in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));

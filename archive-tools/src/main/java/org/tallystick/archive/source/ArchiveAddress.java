@@ -3,11 +3,11 @@ package org.tallystick.archive.source;
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.util.List;
 import org.tallystick.client.access.ClientKey;
+import org.tallystick.codecs.internal.Addresses;
+import org.tallystick.codecs.internal.SourceAddress;
 import org.tallystick.node.Member;
 
 /** Host and port of the control channel of a node's archive, and the key that opens it, or null. */
@@ -27,7 +27,7 @@ public record ArchiveAddress(String host, int port, ClientKey key) {
         int colon = text.lastIndexOf(':');
         String host = colon < 1 ? "" : text.substring(0, colon);
         if (!host.matches("\\[[^|?]+]|[^:|?]+")) {
-            throw new IllegalArgumentException("'" + text + "' is not HOST:PORT");
+            throw new IllegalArgumentException("'" + text + "' is not HOST:PORT" + Addresses.bracketHint(text));
         }
         try {
             int port = Integer.parseInt(text.substring(colon + 1));
@@ -50,11 +50,10 @@ public record ArchiveAddress(String host, int port, ClientKey key) {
         if (target.isUnresolved()) {
             throw new NodeLostException("the host '" + host + "' is not known", null);
         }
-        try (DatagramSocket socket = new DatagramSocket()) {
-            socket.connect(target);
-            String own = socket.getLocalAddress().getHostAddress();
+        try {
+            String own = SourceAddress.towards(target).getHostAddress();
             return "aeron:udp?endpoint=" + (own.indexOf(':') >= 0 ? '[' + own + ']' : own) + ":0";
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException e) {
             throw new NodeLostException("no route to " + this + ": " + e.getMessage(), e);
         }
     }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.tallystick.codecs.internal.SourceAddress;
 import org.tallystick.node.Member;
 import org.tallystick.node.local.DetachedJvm;
 
@@ -56,6 +57,9 @@ record Part(
                 "-Xms" + firstMb + "m",
                 "-XX:+ExitOnOutOfMemoryError",
                 isGateway() ? "-XX:+UseParallelGC" : "-XX:+UseSerialGC"));
+        if (host != null) {
+            flags.add("-D" + SourceAddress.PROPERTY + "=" + host);
+        }
         if (isGateway()) {
             flags.add("-XX:MetaspaceSize=128m");
             // A collection that takes every core delays the nodes.

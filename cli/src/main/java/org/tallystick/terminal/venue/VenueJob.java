@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import org.tallystick.codecs.internal.SourceAddress;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.node.local.Waiting;
 import org.tallystick.terminal.console.ConnectionOptions;
@@ -89,13 +90,21 @@ abstract class VenueJob extends TallyCommand {
     }
 
     final Venue read() throws IOException {
-        return new Venue(folder(), ConfFile.read(namedFolder().resolve(VenueFolder.FILE)));
+        return read(namedFolder().resolve(VenueFolder.FILE));
+    }
+
+    private Venue read(Path file) throws IOException {
+        Venue venue = new Venue(folder(), ConfFile.read(file));
+        if (venue.host != null) {
+            SourceAddress.use(venue.host);
+        }
+        return venue;
     }
 
     /** The venue as it was last started, so that an edit of the file hides nothing. */
     final Venue readApplied() throws IOException {
         Path applied = folder().resolve(Venue.APPLIED);
-        return Files.exists(applied) ? new Venue(folder(), ConfFile.read(applied)) : read();
+        return Files.exists(applied) ? read(applied) : read();
     }
 
     /** Files that another user created, even root, would lock the venue's own user out. */

@@ -119,7 +119,11 @@ final class Machines {
                             "ip link add %s up master br0 type veth peer name eth0 netns %d"
                                     .formatted(port, holder.pid()))
                     .done();
-            quietly(host, "ip link set lo up && ip addr add " + host + "/24 dev eth0 && ip link set eth0 up")
+            // The kernel would connect from the first address, which the other hosts' firewalls do not know.
+            quietly(
+                            host,
+                            "ip link set lo up && ip addr add %s/24 dev eth0 && ip addr add %s/24 dev eth0 && ip link set eth0 up"
+                                    .formatted(host.replaceFirst("\\d$", "10$0"), host))
                     .done();
         }
         return running.get(host).pid();

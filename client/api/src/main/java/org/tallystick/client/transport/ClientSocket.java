@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
 import org.tallystick.codecs.internal.Sleeper;
+import org.tallystick.codecs.internal.SourceAddress;
 
 /** A TCP connection that never waits. Its next bytes wake the thread that read it last. */
 final class ClientSocket implements AutoCloseable {
@@ -41,6 +42,10 @@ final class ClientSocket implements AutoCloseable {
                 InetSocketAddress target = all.get(Math.floorMod(turn + tried, all.size()));
                 tried++;
                 socket = SocketChannel.open();
+                InetSocketAddress source = SourceAddress.bindingFor(target);
+                if (source != null) {
+                    socket.bind(source);
+                }
                 socket.configureBlocking(false);
                 socket.setOption(StandardSocketOptions.TCP_NODELAY, true).connect(target);
             }

@@ -4,13 +4,12 @@ import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
 import io.aeron.exceptions.AeronException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.tallystick.codecs.InternalApi;
+import org.tallystick.codecs.internal.SourceAddress;
 
 /** Finds this machine's address on the route to a cluster member. Sends nothing to the member, and never blocks. */
 @InternalApi
@@ -63,11 +62,10 @@ public final class OwnAddress {
     }
 
     private String channelTowards(InetSocketAddress member) {
-        try (DatagramSocket socket = new DatagramSocket()) {
-            socket.connect(member);
-            String own = socket.getLocalAddress().getHostAddress();
+        try {
+            String own = SourceAddress.towards(member).getHostAddress();
             return "aeron:udp?endpoint=" + (own.indexOf(':') >= 0 ? '[' + own + ']' : own) + ":0";
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException e) {
             failure = e;
             return null;
         }

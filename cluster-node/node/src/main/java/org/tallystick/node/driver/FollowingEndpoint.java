@@ -7,7 +7,9 @@ import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.media.WildcardPortManager;
 import io.aeron.protocol.StatusMessageFlyweight;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -17,6 +19,7 @@ import java.util.function.Function;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
+import org.tallystick.codecs.internal.SourceAddress;
 
 /**
  * A sending socket that follows the host names of receivers to new addresses. Aeron resolves a name again only after 5
@@ -46,11 +49,27 @@ public final class FollowingEndpoint extends SendChannelEndpoint {
 
     /** Makes a driver resolve through {@code names}, and use this endpoint unless the operator has set a supplier. */
     public static void install(MediaDriver.Context context, HostNames names) {
-        context.nameResolver(names);
+        context.nameResolver(names).senderPortManager(new SenderPorts(context.senderWildcardPortRange()));
         if (System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null) {
             context.reResolutionCheckIntervalNs(CHECK_INTERVAL_NS)
                     .sendChannelEndpointSupplier(
                             (channel, status, driver) -> new FollowingEndpoint(channel, status, driver, names));
+        }
+    }
+
+    /** Binds a sending socket to the {@link SourceAddress}, unless its channel names an address. */
+    private static final class SenderPorts extends WildcardPortManager {
+        SenderPorts(String range) {
+            super(parsePortRange(range), true);
+        }
+
+        @Override
+        public InetSocketAddress getManagedPort(UdpChannel channel, InetSocketAddress wanted) throws BindException {
+            InetSocketAddress source =
+                    wanted.getPort() == 0 && wanted.getAddress().isAnyLocalAddress()
+                            ? SourceAddress.bindingFor(channel.remoteData())
+                            : null;
+            return super.getManagedPort(channel, source == null ? wanted : source);
         }
     }
 

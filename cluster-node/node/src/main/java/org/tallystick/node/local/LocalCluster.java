@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.codecs.internal.SourceAddress;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.node.Durability;
@@ -86,6 +87,9 @@ public final class LocalCluster implements AutoCloseable {
     private LocalCluster(Path folder, ClusterFile file) {
         List<Member> members = file.members();
         this.ownNode = file.ownNode();
+        if (ownNode != null && ownNode >= 0 && ownNode < members.size()) {
+            SourceAddress.use(members.get(ownNode).host());
+        }
         this.folder = folder;
         this.nodes = IntStream.range(0, members.size())
                 .mapToObj(id -> LocalNode.in(folder, id, members.get(id)))

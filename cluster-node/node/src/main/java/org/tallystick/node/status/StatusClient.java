@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import org.tallystick.codecs.internal.SourceAddress;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeConfig;
@@ -31,7 +32,7 @@ record StatusClient(Member member, SigningKey key, Duration timeout) {
             throw new UnknownHostException("the host is not known");
         }
         try (Socket socket = new Socket()) {
-            socket.connect(address, leftMs(endNs));
+            SourceAddress.connect(socket, address, leftMs(endNs));
             String greeting = read(socket, "\n", endNs).strip();
             if (!greeting.matches(StatusRequest.GREETING + "[0-9a-f]{64}")) {
                 throw new ProtocolException("what listens there is no member");
