@@ -76,6 +76,12 @@ public final class NodeSettings {
                 "up to 63 letters, digits and . _ -",
                 "site to which leadership returns; the same on all members"),
         OPEN_NETWORK("openNetwork", "true or false", "false", "", "whether the node may listen beyond loopback"),
+        PRIVATE_NETWORK(
+                "privateNetwork",
+                "true or false",
+                "false",
+                "",
+                "states that no stranger can reach or read the members' network, although its addresses are public"),
         BOOTSTRAP_KEY(
                 "bootstrapKey",
                 "public key,...",
@@ -267,6 +273,7 @@ public final class NodeSettings {
         settings.readEnvironment(environment);
         settings.readSystem(system);
         settings.checkValues();
+        settings.isPrivateNetwork();
         settings.scrubRate();
         settings.maxBatchInterval();
         settings.warmUp();
@@ -323,6 +330,10 @@ public final class NodeSettings {
 
     long scrubRate() {
         return bytesOf(Key.SCRUB_RATE);
+    }
+
+    boolean isPrivateNetwork() {
+        return booleanOf(Key.PRIVATE_NETWORK);
     }
 
     private void readFile(Properties system) {

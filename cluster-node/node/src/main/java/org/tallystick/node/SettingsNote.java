@@ -32,6 +32,7 @@ public final class SettingsNote {
             NodeSettings.Key.FOLDER,
             NodeSettings.Key.MEMBER_ID,
             NodeSettings.Key.SITE,
+            NodeSettings.Key.PRIVATE_NETWORK,
             NodeSettings.Key.PREFERRED_SITE,
             NodeSettings.Key.NODE_KEY,
             NodeSettings.Key.LOG,
