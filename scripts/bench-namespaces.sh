@@ -88,7 +88,7 @@ done
 for name in nodes feed bench; do "$tally" keys new $name.key >/dev/null; done
 bootstrap=$("$tally" keys new operator.key | grep -oE '[0-9a-f]{64}' | sed -n 1p)
 for n in 1 2 3; do
-    printf '%s\n' members=$nodes openNetwork=true folder=node-$n memberId=$((n - 1)) metrics=127.0.0.1:9100 nodeKey=nodes.key \
+    printf '%s\n' members=$nodes openNetwork=true privateNetwork=true folder=node-$n memberId=$((n - 1)) metrics=127.0.0.1:9100 nodeKey=nodes.key \
         "bootstrapKey=$bootstrap" "${settings[@]}" >node-$n.properties
     serve $n node-$n node run node-$n.properties
 done

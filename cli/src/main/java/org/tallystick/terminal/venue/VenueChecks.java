@@ -100,6 +100,7 @@ final class VenueChecks {
                     .flatMap(cluster -> cluster.members().stream())
                     .map(Member::host)
                     .toList());
+            file.hosts.requirePrivate();
         }
         checkFixed();
         checkNodeSettings();

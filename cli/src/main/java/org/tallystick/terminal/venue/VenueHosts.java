@@ -1,11 +1,9 @@
 package org.tallystick.terminal.venue;
 
-import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -14,6 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.codecs.internal.Addresses;
+import org.tallystick.codecs.internal.SourceAddress;
+import org.tallystick.node.NodeSettings;
 
 /** The machines that a venue file names, and which of them run each kind of part. A file without {@code hosts} has none. */
 final class VenueHosts {
@@ -21,6 +22,9 @@ final class VenueHosts {
 
     /** The default of {@code KIND.hosts}. */
     static final String ALL = "all";
+
+    /** With the value true, the hosts may have public addresses. */
+    static final String PRIVATE_NETWORK = VenueFile.NODE_PREFIX + NodeSettings.Key.PRIVATE_NETWORK.text;
 
     private static final int MOST = 16;
 
@@ -81,8 +85,13 @@ final class VenueHosts {
                         + " than one node less: expected 1, 3 or 5. With more hosts, name the nodes' in node.hosts");
     }
 
+    /** The hosts of a list, with IPv6 addresses in brackets. */
+    static List<String> split(String list) {
+        return Stream.of(list.split("\\s*,\\s*", -1)).map(Addresses::bracketed).toList();
+    }
+
     private List<String> read(String key) {
-        List<String> hosts = List.of(conf.get(key, "").split("\\s*,\\s*", -1));
+        List<String> hosts = split(conf.get(key, ""));
         conf.require(hosts.size() <= MOST, key, "expected at most " + MOST + " hosts");
         for (String host : hosts) {
             conf.require(
@@ -147,20 +156,11 @@ final class VenueHosts {
     }
 
     private static boolean isOwn(String host) {
-        try {
-            Optional<InetAddress> address = resolve(host);
-            return address.isPresent() && NetworkInterface.getByInetAddress(address.get()) != null;
-        } catch (SocketException e) {
-            return false;
-        }
+        return resolve(host).map(SourceAddress::interfaceOf).isPresent();
     }
 
     static Optional<InetAddress> resolve(String host) {
-        try {
-            return Optional.of(InetAddress.getByName(host));
-        } catch (UnknownHostException e) {
-            return Optional.empty();
-        }
+        return Addresses.of(host).stream().findFirst();
     }
 
     String whyNotOwn() {
@@ -201,10 +201,6 @@ final class VenueHosts {
             }
             String twin = byAddress.put(address, host);
             conf.require(twin == null, KEY, twin + " and " + host + " are both " + address.getHostAddress());
-            if (isPublic(address)) {
-                warnings.add(host + " is a public address, and the hosts neither encrypt nor authenticate the log."
-                        + " Use a private network or a tunnel, and load 'tally venue firewall'");
-            }
         }
         boolean hasRemote = byAddress.keySet().stream().anyMatch(address -> !address.isLoopbackAddress());
         byAddress.forEach(
@@ -218,15 +214,17 @@ final class VenueHosts {
         return warnings;
     }
 
-    private static boolean isPublic(InetAddress address) {
-        byte[] bytes = address.getAddress();
-        // Unique local addresses, fc00::/7, and the shared range 100.64.0.0/10 of overlay networks.
-        boolean isReserved = address instanceof Inet6Address
-                ? (bytes[0] & 0xFE) == 0xFC
-                : bytes[0] == 100 && (bytes[1] & 0xC0) == 64;
-        return !(isReserved
-                || address.isSiteLocalAddress()
-                || address.isLinkLocalAddress()
-                || address.isLoopbackAddress());
+    /** Throws if a host has a public address, unless the file states that the network is private. */
+    void requirePrivate() {
+        for (String host : "true".equals(conf.get(PRIVATE_NETWORK, "")) ? List.<String>of() : all) {
+            conf.require(
+                    Addresses.of(host).stream().noneMatch(Addresses::isPublic),
+                    KEY,
+                    host
+                            + " has a public address, and the hosts neither encrypt nor authenticate the log. Use a private"
+                            + " network or a tunnel. If no stranger can reach or read this network, add the line '"
+                            + PRIVATE_NETWORK + " = true', which init and restore take as --set " + PRIVATE_NETWORK
+                            + "=true");
+        }
     }
 }

@@ -67,6 +67,7 @@ public final class NodeMain {
     /** Zero once the process is warm. */
     private Duration warmUp;
 
+    private boolean isPrivateNetwork;
     private long scrubRate;
     private Duration maxBatchInterval;
     private Placement placement;
@@ -112,6 +113,7 @@ public final class NodeMain {
     static ExitCode run(
             String[] arguments, ServiceFactory service, RecordCopier copier, boolean admitsNames, PrintStream out) {
         HostNames.shortenJvmCache();
+        boolean isPrivateNetwork;
         long scrubRate;
         Duration maxBatchInterval;
         Placement placement;
@@ -126,6 +128,7 @@ public final class NodeMain {
             }
             Path file = arguments.length == 0 ? null : Path.of(arguments[0]);
             NodeSettings settings = NodeSettings.from(file, System.getenv(), System.getProperties());
+            isPrivateNetwork = settings.isPrivateNetwork();
             scrubRate = settings.scrubRate();
             maxBatchInterval = settings.maxBatchInterval();
             placement = settings.placement();
@@ -143,6 +146,7 @@ public final class NodeMain {
             return ExitCode.CONFIGURATION;
         }
         NodeMain main = new NodeMain(config, note, warmUp, clockRule, service, copier, out);
+        main.isPrivateNetwork = isPrivateNetwork;
         main.scrubRate = scrubRate;
         main.maxBatchInterval = maxBatchInterval;
         main.placement = placement;
@@ -193,7 +197,7 @@ public final class NodeMain {
         }
         ExchangeNode node;
         try (StartWait wait = new StartWait(config, log, () -> isStopping)) {
-            OwnName name = new OwnName(config);
+            OwnName name = new OwnName(config, isPrivateNetwork);
             if (!name.await(wait)
                     || !awaitRestoredMembers(wait, name.address())
                     || !awaitMembers(wait, name.address())

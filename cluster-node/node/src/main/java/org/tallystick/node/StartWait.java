@@ -37,6 +37,11 @@ final class StartWait implements AutoCloseable {
     interface Condition {
         /** What the node is still waiting for, or null. Throws an {@link IllegalStateException} to fail the start. */
         String obstacle() throws InterruptedException;
+
+        /** False while this machine lacks the address of the metrics page. */
+        default boolean canServeMetrics() {
+            return true;
+        }
     }
 
     StartWait(NodeConfig config, NodeLog log, BooleanSupplier isStopping) {
@@ -63,7 +68,7 @@ final class StartWait implements AutoCloseable {
                 }
                 String now = reason.get();
                 if (now != null || System.nanoTime() - beganNs > SILENT_NS) {
-                    show(now == null ? first : now);
+                    show(now == null ? first : now, condition.canServeMetrics());
                 }
             }
             return false;
@@ -115,11 +120,11 @@ final class StartWait implements AutoCloseable {
         }
     }
 
-    private void show(String text) {
+    private void show(String text, boolean canServeMetrics) {
         if (said == null) {
             openLogFile();
         }
-        if (metrics == null && config.metricsAddress() != null) {
+        if (canServeMetrics && metrics == null && config.metricsAddress() != null) {
             metrics = MetricsServer.launchWaiting(
                     config.metricsAddress(), config.isOpenNetwork(), config.memberId(), config.diskRoom(), text);
             log.info("metrics page on port " + metrics.port());

@@ -122,6 +122,29 @@ class NodeProcessTest {
     }
 
     @Test
+    void shouldRefuseAPublicMemberAndWaitForALateAddress() throws Exception {
+        String members = "-Dtallystick.members=192.0.2.7:" + TestPorts.next();
+        String open = "-Dtallystick.openNetwork=true";
+        Path stderr = folder.resolve("stderr");
+        Process refused = start(members, open);
+        try {
+            assertTrue(refused.waitFor(60, TimeUnit.SECONDS));
+            assertEquals(ExitCode.REFUSED.number(), refused.exitValue());
+            assertTrue(Files.readString(stderr).contains("set privateNetwork=true"));
+        } finally {
+            refused.destroyForcibly().waitFor();
+        }
+
+        Process process = start(members, open, "-Dtallystick.privateNetwork=true", "-Dtallystick.metrics=192.0.2.7:0");
+        try {
+            awaitLine(process, stderr, "waits for its address 192.0.2.7");
+            assertTrue(process.isAlive());
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
     void shouldStopWhenToldWhileItWaits() throws Exception {
         Process process = startNamed(Files.writeString(folder.resolve("hosts"), ""));
         try {
