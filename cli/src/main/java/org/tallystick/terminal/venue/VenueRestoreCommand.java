@@ -185,11 +185,11 @@ final class VenueRestoreCommand extends VenueJob {
     /** Lets the other keys follow {@code --set hosts}: each new host takes the place of the old one at its position. */
     private ConfFile withNewHosts(ConfFile given, VenueHosts old) {
         ConfFile conf = given;
-        List<String> hosts = List.of(conf.get(VenueHosts.KEY, "").split("\\s*,\\s*"));
+        List<String> hosts = VenueHosts.split(conf.get(VenueHosts.KEY, ""));
         boolean isSpread = VenueHosts.areNamed(conf);
         for (PartKind kind : values.containsKey(VenueHosts.KEY) ? PartKind.values() : new PartKind[0]) {
             String key = VenueHosts.keyOf(kind);
-            List<String> named = List.of(conf.get(key, VenueHosts.ALL).split("\\s*,\\s*"));
+            List<String> named = VenueHosts.split(conf.get(key, VenueHosts.ALL));
             if (!values.containsKey(key) && old.all().containsAll(named)) {
                 conf = conf.with(
                         key,
@@ -199,6 +199,12 @@ final class VenueRestoreCommand extends VenueJob {
                                         .collect(Collectors.joining(", "))
                                 : VenueHosts.ALL);
             }
+        }
+        // The old file's statement about its network does not cover other hosts.
+        if (!old.all().containsAll(hosts)
+                && conf.line(VenueHosts.PRIVATE_NETWORK) > 0
+                && !values.containsKey(VenueHosts.PRIVATE_NETWORK)) {
+            conf = conf.with(VenueHosts.PRIVATE_NETWORK, "false");
         }
         if (isSpread && values.containsKey(VenueHosts.KEY) && !values.containsKey(VenueFile.NODES)) {
             conf = conf.with(VenueFile.NODES, Integer.toString(VenueHosts.nodesOf(conf)));
