@@ -23,6 +23,7 @@ import org.tallystick.terminal.shell.Typed;
 @Tag("process")
 final class HostsFileTest {
     private static final String THREE = "198.51.100.1,198.51.100.2,198.51.100.3";
+    private static final String PRIVATE = " --set node.privateNetwork=true";
 
     @TempDir
     private Path dir;
@@ -42,6 +43,9 @@ final class HostsFileTest {
             hosts=10.0.0.1,10.0.0.2,10.0.0.3 seal.hosts=10.0.0.4 | 10.0.0.4 is not in hosts
             hosts=10.0.0.1,10.0.0.2,10.0.0.3 http=10.0.0.1:80 | cannot be an address of several hosts
             hosts=10.0.0.1,10.0.0.2,10.0.0.3 retention=30d backup.hosts=10.0.0.1 | would lose the purged record
+            hosts=10.0.0.1,10.0.0.2,198.51.100.3              | 198.51.100.3 has a public address
+            hosts=2001:db8::1,2001:db8::2,2001:db8::3         | [2001:db8::1] has a public address
+            http=::1:8080                                     | Put an IPv6 address in brackets
             seal.hosts=10.0.0.1                               | needs the key hosts
             """)
     void shouldNameTheCauseAndWriteNothing(String settings, String message) {
@@ -50,10 +54,50 @@ final class HostsFileTest {
     }
 
     @Test
-    void shouldWarnOfPublicAddressesAndCoverAllHosts() {
-        venue("init --set hosts=" + THREE).fails(0, "198.51.100.2 is a public address");
-        venue("firewall --allow 10.1.0.0/24").says("198.51.100.3", "10.1.0.0/24", "drop");
+    void shouldRunOnPublicAddressesOnlyWhileTheFileStatesThatTheyArePrivate() throws IOException {
+        venue("init --set hosts=" + THREE + PRIVATE).done();
+        assertEquals("true", on("198.51.100.1").nodeSettings().get("privateNetwork"));
+
+        Path file = dir.resolve("venue.conf");
+        Files.writeString(file, Files.readString(file).replace("node.privateNetwork = true", ""));
         assertEquals(24, venue("targets").json().size());
+        assertTrue(
+                assertThrows(IllegalArgumentException.class, new VenueChecks(on("198.51.100.1"))::checkWithoutSecrets)
+                        .getMessage()
+                        .contains("add the line 'node.privateNetwork = true'"));
+    }
+
+    @Test
+    void shouldTakeIpv6HostsWithOrWithoutBrackets() throws IOException {
+        Files.writeString(
+                dir.resolve("venue.conf"),
+                "nodes = 3\nhosts = fd00::1, [fd00::2], fd00::3\nseal.hosts = [fd00::1], fd00::2\nmetrics = ::");
+        assertEquals(
+                "[[fd00::1]:20000, [fd00::2]:20010, [fd00::3]:20020]",
+                on("[fd00::1]").members(0).toString());
+        assertTrue(firewall(on("[fd00::1]")).contains("ip6 daddr fd00:0:0:0:0:0:0:1 udp dport { 20001,"));
+    }
+
+    @Test
+    void shouldGiveEachVenueATableThatTiesItsHostsToAnInterface() throws IOException {
+        Files.writeString(dir.resolve("venue.conf"), "nodes = 3\nhosts = " + THREE);
+        venue("firewall").fails(2, "is not one of");
+        String hosts = "{ 198.51.100.1, 198.51.100.2, 198.51.100.3 }";
+        String rules = firewall(on("198.51.100.1"));
+        for (String line : List.of(
+                "delete table inet tallystick_venue\n",
+                "flush table inet tallystick_198_51_100_1_20000\n",
+                "ip saddr " + hosts + " iifname != { \"lo\", \"wg0\" } drop",
+                "ip daddr " + hosts + " oifname != { \"lo\", \"wg0\" } drop",
+                "198.51.100.3, 10.1.0.0/24 } tcp dport",
+                "20022, 20023 } drop")) {
+            assertTrue(rules.contains(line), () -> line + " is not in\n" + rules);
+        }
+        assertTrue(firewall(with("ports", "21000")).contains("flush table inet tallystick_198_51_100_1_21000\n"));
+    }
+
+    private static String firewall(Venue venue) throws IOException {
+        return new FirewallRules(venue, List.of("wg0"), List.of("10.1.0.0/24"), List.of(51_820)).text();
     }
 
     @Test
@@ -79,7 +123,7 @@ final class HostsFileTest {
 
     @Test
     void shouldAcceptOnlyTheSameFileOrTheOneThatItReplaces() throws IOException {
-        venue("init --set hosts=" + THREE).done();
+        venue("init --set hosts=" + THREE + PRIVATE).done();
         Venue first = on("198.51.100.1");
         HostNote original = HostNote.of(first);
         HostNote changed = HostNote.of(with("heap", "2g"));
