@@ -78,7 +78,8 @@ public final class DemoCommand extends TallyCommand {
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description = "Port of --web; default: 8080, or any if that is taken.")
+            description =
+                    "HTTP port of --web; FIX and binary then use PORT+11 and PORT+12. Default: 8080, 9878 and 9880, or any if taken.")
     private Integer port;
 
     /** The day at one durability level: at full speed for the throughput, and paced for the round trips. */

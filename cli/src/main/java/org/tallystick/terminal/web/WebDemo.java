@@ -32,6 +32,8 @@ import org.tallystick.terminal.console.ExitCodes;
 /** {@code tally demo --web}: an exchange, a gateway and a crowd of traders in this process, in a temporary folder. */
 public final class WebDemo implements Callable<Integer> {
     private static final int USUAL_PORT = 8080;
+    private static final int FIX_OFFSET = 11;
+    private static final int BINARY_OFFSET = 12;
     private static final long STEP_MS = 100;
 
     /** Then the demo starts afresh, which bounds its disk. The crowd alone needs some ten hours for them. */
@@ -52,29 +54,30 @@ public final class WebDemo implements Callable<Integer> {
     private int port;
     private int fixPort;
 
-    /** Without a port, it takes the usual one, or else any. */
+    /** The ports of the gateways; 0 is any free one. */
+    record Ports(int http, int fix, int binary) {
+        /** The ten ports after that of HTTP stay free for other demos. */
+        static Ports after(int http) {
+            return http == 0 || http + BINARY_OFFSET > Character.MAX_VALUE
+                    ? new Ports(http, 0, 0)
+                    : new Ports(http, http + FIX_OFFSET, http + BINARY_OFFSET);
+        }
+    }
+
+    /** Without a port, it takes the usual ones. Any free port replaces a taken one, except for the given port. */
     public WebDemo(Integer port, long seed, Consumer<List<String>> out, Consumer<String> log) {
         this(
-                port == null ? freePort(USUAL_PORT) : port,
-                freePort(FixConfig.PORT),
-                BinaryConfig.PORT,
+                port == null ? new Ports(freePort(USUAL_PORT), FixConfig.PORT, BinaryConfig.PORT) : Ports.after(port),
                 seed,
                 MAX_EVENTS,
                 out,
                 log);
     }
 
-    WebDemo(
-            int port,
-            int fixPort,
-            int binaryPort,
-            long seed,
-            long maxEvents,
-            Consumer<List<String>> out,
-            Consumer<String> log) {
-        this.port = port;
-        this.fixPort = fixPort;
-        this.binaryPort = binaryPort;
+    WebDemo(Ports ports, long seed, long maxEvents, Consumer<List<String>> out, Consumer<String> log) {
+        port = ports.http;
+        fixPort = freePort(ports.fix);
+        binaryPort = ports.binary;
         this.seed = seed;
         this.maxEvents = maxEvents;
         this.out = out;

@@ -64,8 +64,16 @@ class WebDemoTest {
     }
 
     @Test
+    void shouldMoveAllPortsWithThatOfHttp() {
+        assertEquals(new WebDemo.Ports(8081, 8092, 8093), WebDemo.Ports.after(8081));
+        assertEquals(new WebDemo.Ports(0, 0, 0), WebDemo.Ports.after(0));
+        assertEquals(new WebDemo.Ports(65_535, 0, 0), WebDemo.Ports.after(65_535));
+    }
+
+    @Test
     void shouldLetANewcomerTradeAndStartAfreshAtItsBound() throws Exception {
-        WebDemo demo = new WebDemo(port, TestPorts.free(), 0, 1, 51_000, said::add, System.err::println);
+        WebDemo demo =
+                new WebDemo(new WebDemo.Ports(port, TestPorts.free(), 0), 1, 51_000, said::add, System.err::println);
         FutureTask<Integer> run = new FutureTask<>(demo);
         new Thread(run).start();
         try {
