@@ -128,6 +128,33 @@ def test_trusts_the_certificates_of_the_environment_and_skips_its_proxy_on_loopb
     call(serve("trusted").url)
 
 
+def test_sends_a_token_in_plain_text_beyond_loopback_only_on_request(serve, call, monkeypatch):
+    monkeypatch.setattr(gateways, "_is_loopback", lambda _: False)
+    server = serve()
+    with pytest.raises(ValueError, match="allow_plain=True"):
+        call([serve("trusted").url, server.url])
+    assert server.connections == 0
+    call(server.url, allow_plain=True)
+    call(server.url, token="")
+    call(serve("trusted").url)
+
+
+def test_skips_the_proxy_on_loopback_beside_a_remote_gateway(serve, call, monkeypatch):
+    proxy, local, remote = serve(), serve(), serve("trusted")
+    monkeypatch.setenv("http_proxy", proxy.url)
+    monkeypatch.setattr(gateways, "_is_loopback", lambda url: url.startswith(local.url))
+    call([local.url, remote.url])
+    assert (proxy.connections, local.connections) == (0, 1)
+
+
+def test_carries_no_token_to_the_target_of_a_redirect(serve, call):
+    server, target = serve("trusted", status=302), serve()
+    url, server.url = server.url, target.url.replace("http:", "ws:")
+    with pytest.raises(TallystickError):
+        call(url)
+    assert target.connections == 0
+
+
 def test_trusts_only_a_given_context(serve, call, certificates):
     tls = ssl.create_default_context(cafile=certificates / "unknown.pem")
     call(serve("unknown").url, tls=tls)
@@ -163,8 +190,7 @@ def test_retries_a_broken_handshake_although_another_gateway_is_untrusted(serve,
 @pytest.mark.parametrize("status", [301, 400, 401, 426])
 def test_does_not_retry_a_final_status(serve, call, status):
     server = serve("trusted", status=status)
-    # An old websocket-client raises ValueError for the scheme of a redirect.
-    with pytest.raises((TallystickError, ValueError), match=rf"{status}|scheme|UNAUTHENTICATED"):
+    with pytest.raises(TallystickError, match=rf"{status}|Redirect|UNAUTHENTICATED"):
         call(server.url)
     assert server.connections == 1
 

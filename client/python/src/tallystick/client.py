@@ -34,6 +34,7 @@ class Client(Reader):
         timeout: float = 15,
         patience: float = 30,
         tls: ssl.SSLContext | None = None,
+        allow_plain: bool = False,
         new_id: Callable[[], str] = lambda: uuid.uuid4().hex,
         takeovers: str = "",
     ) -> None:
@@ -42,6 +43,7 @@ class Client(Reader):
         `token` is the API token, needed for everything but market data. The default is TALLY_TOKEN.
         `timeout` is the seconds for one attempt. No attempt begins after `patience` seconds.
         `tls` has the certificates to trust, if not the usual ones. `new_id` generates command ids.
+        `allow_plain` lets the token go to an http:// address beyond loopback, for use inside a tunnel.
         `takeovers` is that property of an earlier client. A site that they have replaced is refused.
         """
         url = url or os.environ.get("TALLY_URL")
@@ -49,7 +51,7 @@ class Client(Reader):
             raise ValueError("no gateway: pass its address, like http://127.0.0.1:8080, or set TALLY_URL")
         urls = [each.strip() for each in (url.split(",") if isinstance(url, str) else url)]
         token = (os.environ.get("TALLY_TOKEN", "") if token is None else token).strip()
-        super().__init__(Gateways(urls, token, timeout, patience, tls))
+        super().__init__(Gateways(urls, token, timeout, patience, tls, allow_plain=allow_plain))
         self._gateways.takeovers = Takeovers(takeovers)
         self._new_id = new_id
 

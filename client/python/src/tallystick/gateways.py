@@ -51,11 +51,24 @@ class Gateways:
     """The gateways of one exchange. Any thread may use it."""
 
     def __init__(
-        self, urls: Sequence[str], token: str | None, timeout: float, patience: float, tls: ssl.SSLContext | None
+        self,
+        urls: Sequence[str],
+        token: str | None,
+        timeout: float,
+        patience: float,
+        tls: ssl.SSLContext | None,
+        *,
+        allow_plain: bool = False,
     ) -> None:
         if token and not (token.isascii() and token.isprintable()):
             raise ValueError("the token contains a line break, or another character that is not printable ASCII")
         self.urls = [_base_url(url) for url in urls]
+        for url in self.urls:
+            if token and not allow_plain and url.startswith("http:") and not _is_loopback(url):
+                raise ValueError(
+                    f"{httpx.URL(url).host} is not loopback, so the token would cross the network in plain text:"
+                    " use https://, or pass allow_plain=True behind a tunnel that encrypts"
+                )
         self.patience = patience
         self.history: int | None = None
         """When the exchange was last restored. It goes with each request, so a later restore rejects them."""
@@ -70,6 +83,8 @@ class Gateways:
             timeout=httpx.Timeout(timeout, connect=min(timeout, _CONNECT_SECONDS)),
             verify=self._tls or True,
             trust_env=not all(_is_loopback(url) for url in self.urls),
+            # Beside a remote gateway too, the environment's proxy must not get the requests for loopback.
+            mounts={f"all://{httpx.URL(url).netloc.decode()}": None for url in self.urls if _is_loopback(url)},
         )
 
     def send(
@@ -182,6 +197,8 @@ class Gateways:
                 timeout=_CONNECT_SECONDS,
                 header=self._headers,
                 suppress_origin=True,
+                # A redirect would carry the token to any address, also without TLS.
+                redirect_limit=0,
                 skip_utf8_validation=True,
                 **options,
             )
@@ -190,6 +207,10 @@ class Gateways:
                 code = "UNAUTHENTICATED" if error.status_code == 401 else f"HTTP_{error.status_code}"
                 raise Refused({"code": code, "message": f"{url} rejected the WebSocket"}, error.status_code) from None
             raise
+        if opened.getstatus() != 101:
+            # An old websocket-client returns a redirect that it did not follow.
+            opened.shutdown()
+            raise websocket.WebSocketException(f"redirect with status {opened.getstatus()}")
         self.takeovers.admits((opened.getheaders() or {}).get(HEADER.lower()))
         return opened
 
@@ -237,6 +258,8 @@ def _default_trust() -> ssl.SSLContext:
 
 
 def _base_url(url: str) -> str:
+    if re.match(r"https?://[^/\[@]*:[^/@]*:[^/@]*(/|$)", url):
+        raise ValueError(f"put an IPv6 address in brackets, like http://[::1]:8080, not {_redact(url)!r}")
     if not re.fullmatch(r"https?://[^/:?#][^?#]*", url):
         raise ValueError(f"expected a gateway's address like http://127.0.0.1:8080, not {_redact(url)!r}")
     return url.rstrip("/").removesuffix(_PREFIX) + _PREFIX

@@ -4,21 +4,25 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Scanner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
 import org.tallystick.gateway.fix.FixConfig;
 import org.tallystick.gateway.fix.message.FixFields;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Failures;
+import org.tallystick.terminal.console.ServerOptions;
 import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.desk.CommandFailure;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import quickfix.FieldNotFound;
@@ -68,7 +72,6 @@ final class FixOrderCommand extends TallyCommand {
     private static final int TIMEOUT_MS = 30_000;
     private static final Pattern ORDER =
             Pattern.compile("(buy|sell) (\\d+(?:\\.\\d+)?) ([!-~]+) at (-?\\d+(?:\\.\\d+)?)");
-    private static final Pattern ADDRESS = Pattern.compile("(.+):(\\d{1,5})");
     private static final Pattern MESSAGE = Pattern.compile("(?s)8=FIX.*?\\x0110=\\d{3}\\x01");
     private static final int MAX_MESSAGE_LENGTH = 1 << 16;
 
@@ -81,13 +84,16 @@ final class FixOrderCommand extends TallyCommand {
     @Option(names = "--connect", paramLabel = "HOST:PORT", description = "The gateway; default: ${DEFAULT-VALUE}.")
     private String address = "127.0.0.1:" + FixConfig.PORT;
 
-    @Option(names = "--tls", description = "Use TLS, and verify the certificate with Java's trust store.")
+    @Option(names = "--tls", description = "Use TLS also on loopback. Beyond it, TLS is the default.")
     private boolean usesTls;
+
+    @Mixin
+    private FixClientOptions security;
 
     private int sent;
 
     @Override
-    public Integer call() throws InvalidMessage, FieldNotFound {
+    public Integer call() throws InvalidMessage, FieldNotFound, GeneralSecurityException {
         Message order = order();
         String token = System.getenv().getOrDefault("TALLY_TOKEN", "");
         check(token.matches("[!-~]+"), "Set TALLY_TOKEN to an API token of " + participant);
@@ -126,19 +132,33 @@ final class FixOrderCommand extends TallyCommand {
         return order;
     }
 
-    private Socket connect() throws IOException {
-        Matcher parts = ADDRESS.matcher(address);
-        check(parts.matches(), "--connect " + address + ": expected HOST:PORT");
-        InetSocketAddress target =
-                checked("--connect: ", () -> new InetSocketAddress(parts.group(1), Integer.parseInt(parts.group(2))));
-        Socket socket = usesTls ? SSLSocketFactory.getDefault().createSocket() : new Socket();
-        if (socket instanceof SSLSocket secure) {
-            SSLParameters parameters = secure.getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            secure.setSSLParameters(parameters);
-        }
+    private Socket connect() throws IOException, GeneralSecurityException {
+        InetSocketAddress target = checked("--connect ", () -> ServerOptions.address(address));
+        String host = target.getHostString().replaceAll("[\\[\\]]", "");
+        TrustManager[] trust = usesTls || security.needsTls(host) ? security.trust() : null;
+        Socket socket = new Socket();
         socket.setSoTimeout(TIMEOUT_MS);
-        socket.connect(target, TIMEOUT_MS);
+        socket.connect(new InetSocketAddress(host, target.getPort()), TIMEOUT_MS);
+        return trust == null ? socket : secure(socket, host, trust);
+    }
+
+    private static Socket secure(Socket plain, String host, TrustManager... trust)
+            throws IOException, GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, trust, null);
+        SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(plain, host, plain.getPort(), true);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        socket.setSSLParameters(parameters);
+        try {
+            socket.startHandshake();
+        } catch (IOException e) {
+            socket.close();
+            throw new IOException(
+                    "TLS failed, so the token was not sent: " + Failures.messageOf(e) + ". Name the gateway's"
+                            + " certificate with --tls-ca, or give --allow-plain behind a tunnel that encrypts",
+                    e);
+        }
         return socket;
     }
 

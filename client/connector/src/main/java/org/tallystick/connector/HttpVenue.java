@@ -26,6 +26,7 @@ import org.tallystick.client.protection.Refusal;
 import org.tallystick.client.trading.Dialog;
 import org.tallystick.client.trading.Ending;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.internal.Addresses;
 import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.RejectReason;
@@ -67,8 +68,25 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
         return connect(gateways, credentials, null);
     }
 
-    /** Checks credentials and account, and reads the assets. Tries each gateway once, and fails with what each said. */
+    /**
+     * Checks credentials and account, and reads the assets. Tries each gateway once, and fails with what each said. Throws an
+     * {@link IllegalArgumentException} for an {@code http://} address beyond loopback.
+     */
     public static HttpVenue connect(List<URI> gateways, HttpCredentials credentials, String account)
+            throws IOException {
+        for (URI gateway : gateways) {
+            if ("http".equals(gateway.getScheme())
+                    && (gateway.getHost() == null || !Addresses.isLoopback(gateway.getHost()))) {
+                throw new IllegalArgumentException(
+                        gateway + " is not loopback, so credentials and orders would cross the"
+                                + " network in plain text: use https://, or connectAllowingPlain behind a tunnel that encrypts");
+            }
+        }
+        return connectAllowingPlain(gateways, credentials, account);
+    }
+
+    /** Connects also to {@code http://} addresses beyond loopback, for use inside a tunnel. The account may be null. */
+    public static HttpVenue connectAllowingPlain(List<URI> gateways, HttpCredentials credentials, String account)
             throws IOException {
         HttpVenue venue = new HttpVenue(new GatewayCalls(gateways, credentials), account);
         StringJoiner problems = new StringJoiner("; ", "cannot connect: ", "");
