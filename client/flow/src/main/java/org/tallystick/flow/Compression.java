@@ -14,6 +14,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
+import org.tallystick.codecs.internal.NativeLibraries;
 
 /** How a file is compressed, as its first bytes say. */
 enum Compression {
@@ -55,9 +56,11 @@ enum Compression {
             case NONE -> in;
             case GZIP -> buffered(new GZIPInputStream(in, SourceFile.BUFFER_LENGTH));
             case ZSTD -> {
-                ZstdInputStream zstd = new ZstdInputStream(in);
-                zstd.setLongMax(ZSTD_MAX_WINDOW_LOG);
-                yield buffered(zstd);
+                try {
+                    yield buffered(new ZstdInputStream(in).setLongMax(ZSTD_MAX_WINDOW_LOG));
+                } catch (LinkageError e) {
+                    throw new IOException(NativeLibraries.problem("zstd", e), e);
+                }
             }
             case ZIP -> {
                 try {

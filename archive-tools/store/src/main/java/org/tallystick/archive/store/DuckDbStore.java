@@ -23,6 +23,7 @@ import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.archive.table.TableRows;
+import org.tallystick.codecs.internal.NativeLibraries;
 
 /**
  * A DuckDB file. DuckDB lets one process at a time open it. It needs no indexes: DuckDB keeps the least and the greatest
@@ -369,7 +370,12 @@ final class DuckDbStore extends RowStore {
         properties.setProperty("temp_directory", beside(to, ".tmp").toString());
         properties.setProperty("storage_compatibility_version", STORAGE_VERSION);
         properties.setProperty("autoinstall_known_extensions", "false");
-        connection = (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:", properties);
+        try {
+            connection = (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:", properties);
+        } catch (LinkageError e) {
+            // An IOException shows a cache that its file is not at fault.
+            throw new ExportException(NativeLibraries.problem("DuckDB", e), new IOException(e));
+        }
         use(connection);
         removeLibraryFile();
         batchRows = DuckDbRows.register(connection);
