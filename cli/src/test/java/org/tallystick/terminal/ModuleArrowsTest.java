@@ -45,7 +45,7 @@ class ModuleArrowsTest {
                     "org.HdrHistogram com.github.luben.zstd" + JACKSON),
             new Arrows("client/connector", "connector", "codecs client-api", JACKSON),
             new Arrows("client/examples", "examples", "codecs client-api embedded", ""),
-            new Arrows("archive-tools/store", "store", "codecs client-api", "org.duckdb org.postgresql"),
+            new Arrows("archive-tools/store", "store", "codecs client-api", "org.duckdb org.postgresql jdk.net"),
             new Arrows(
                     "archive-tools",
                     "archive-tools",

@@ -66,6 +66,31 @@ final class PostgresExportTest extends StoreExportContract {
     }
 
     @Test
+    void shouldFeedANewAndAnOlderStoreOfADatabaseThatPublishesAllTables() throws SQLException {
+        ExportOptions withBooks = new ExportOptions(ExportTable.OF_EVENTS, 60_000_000_000L, 1);
+        // A database of its own, because other tests change rows meanwhile.
+        String to = address().replaceFirst("/postgres\\?.*", "/published");
+        String url;
+        try (Connection admin = connect(address());
+                Statement statement = admin.createStatement()) {
+            statement.execute("CREATE DATABASE published");
+            url = admin.getMetaData().getURL().replaceFirst("/postgres$", "/published");
+        }
+        try (Connection owner = DriverManager.getConnection(url, "postgres", "");
+                Statement statement = owner.createStatement()) {
+            statement.execute("CREATE PUBLICATION copies FOR ALL TABLES");
+            new StoreExport(RowStore.at(to), withBooks, JobProgress.NONE)
+                    .recorded(NodeFolder.open(recorded()), RecordedMarket.BEGIN_NS + 600_000_000_000L, () -> false);
+            // The tables as older releases made them.
+            statement.execute("ALTER TABLE tallystick.export_checkpoint REPLICA IDENTITY DEFAULT");
+            statement.execute("ALTER TABLE tallystick.export_books REPLICA IDENTITY DEFAULT");
+        }
+
+        assertTrue(export(to, withBooks).events() > 0);
+        assertClean(to);
+    }
+
+    @Test
     void shouldRefuseASchemaWithTablesOfOthers() throws SQLException {
         String schema = schema();
         try (Connection connection = connect(address());
@@ -109,7 +134,7 @@ final class PostgresExportTest extends StoreExportContract {
         String secret = address().replace("postgres:secret@", "nobody:hidden@");
 
         ExportException failure =
-                assertThrows(ExportException.class, () -> export(secret + "&bad=1", ExportOptions.ALL));
+                assertThrows(ExportException.class, () -> export(secret + "&sslmode=disable", ExportOptions.ALL));
 
         assertFalse(failure.toString().contains("hidden"), failure::toString);
         assertTrue(failure.getMessage().contains("nobody@localhost"), failure::getMessage);

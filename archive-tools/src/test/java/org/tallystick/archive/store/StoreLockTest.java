@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -31,7 +30,7 @@ final class StoreLockTest {
     void shouldLetTheServerNoticeASilentHostUnlessTheOperatorHasChosen(String options, String expected)
             throws SQLException {
         PostgresAddress address = PostgresAddress.parse(TestPostgres.newAddress() + options);
-        try (Connection connection = DriverManager.getConnection(address.jdbcUrl(), address.properties());
+        try (Connection connection = PostgresSession.open(address, true).connection();
                 Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
 

@@ -20,6 +20,7 @@ import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.store.FileFormat;
 import org.tallystick.archive.store.OldStores;
+import org.tallystick.archive.store.PostgresFailures;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.store.ShardedStore;
 import org.tallystick.archive.store.StoreLock;
@@ -59,7 +60,8 @@ import picocli.CommandLine.Option;
             "  tally log export --dir target/c3/node-0 --to target/day --format parquet --books 1s --depth 5",
             "  tally log export --dir target/s2 --to duckdb:target/shards.duckdb",
             "  tally log export check --dir target/c3/node-0 --to duckdb:target/day.duckdb",
-            "Without a password in the address, PostgreSQL's comes from PGPASSWORD or ~/.pgpass."
+            "PGPASSWORD, ~/.pgpass, PGSSLMODE and the like apply as in psql. Beyond loopback, PostgreSQL needs TLS,",
+            "unless sslmode=disable is stated."
         })
 public final class LogExportCommand extends TallyCommand {
     @Mixin
@@ -128,7 +130,8 @@ public final class LogExportCommand extends TallyCommand {
 
     @Option(
             names = "--follow",
-            description = "Follow running nodes until Ctrl-C; needs --connect or shards, and a store.")
+            description = "Follow running nodes until Ctrl-C; needs --connect or shards, and a store. Waits through"
+                    + " an outage or failover of PostgreSQL.")
     private boolean isFollowing;
 
     @Option(
@@ -139,8 +142,8 @@ public final class LogExportCommand extends TallyCommand {
 
     @Option(
             names = "--standby",
-            description = "With --follow: wait while another export feeds the PostgreSQL store, or its server cannot be"
-                    + " reached, in place of exit code 1.")
+            description =
+                    "With --follow: wait while another export feeds the PostgreSQL store, in place of exit code 1.")
     private boolean standsBy;
 
     @Mixin
@@ -197,9 +200,8 @@ public final class LogExportCommand extends TallyCommand {
         ShardJobs shards = new ShardJobs(sources, backup, this::warn);
         shards.verifyBackup(isFollowing);
         if (isFollowing) {
-            return standsBy
-                    ? new ExportStandby(to, metrics, () -> isStopped, this::warn).run(() -> followAll(shards, progress))
-                    : followAll(shards, progress);
+            return new ExportStandby(to, metrics, () -> isStopped, this::warn)
+                    .run(standsBy, () -> followAll(shards, progress));
         }
         if (shards.numbers().isEmpty()) {
             return isStore
@@ -256,7 +258,8 @@ public final class LogExportCommand extends TallyCommand {
             return report.applyAsInt(
                     export.live(archives, backup.folder(sources.cluster(), shard), end(), this::isOver, listener));
         } catch (ExportException e) {
-            if (WriteFailures.reasonOf(e, storeFolder()) != null || standsBy && StoreLock.isOutOfReach(e)) {
+            if (WriteFailures.reasonOf(e, storeFolder()) != null
+                    || (standsBy ? StoreLock.isOutOfReach(e) : PostgresFailures.isOutage(e))) {
                 writeFailure = e;
                 return ExitCodes.FAILED;
             }
@@ -419,7 +422,7 @@ public final class LogExportCommand extends TallyCommand {
 
         @Override
         public Integer call() {
-            check(RowStore.isStore(to), "--to must name a store, duckdb:FILE or postgres://..., but was " + to);
+            check(RowStore.isStore(to), "--to must name a store, duckdb:FILE or postgres://...");
             ShardJobs shards = new ShardJobs(sources, backup, this::warn);
             if (shards.numbers().isEmpty()) {
                 return compare(shards::node, RowStore.at(to));

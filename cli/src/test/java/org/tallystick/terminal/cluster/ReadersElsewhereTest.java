@@ -156,15 +156,26 @@ final class ReadersElsewhereTest {
     }
 
     @Test
-    void shouldLetAStandbyFeedTheStoreWhenItsExportEnds() throws IOException, InterruptedException {
+    void shouldWaitThroughAnOutageAndLetAStandbyTakeOver() throws IOException, InterruptedException, SQLException {
         try (EmbeddedPostgres postgres = startPostgres()) {
             String store = " --to postgres://postgres@" + HOST + ":" + postgres.getPort() + "/postgres?schema=day";
-            String export = "log export --follow --standby --connect "
+            String export = "log export --follow --connect "
                     + nodes.cluster.members().get(0).archive() + store + access.replaceFirst(" --members \\S+", "");
             Process first = launch("first", export);
             admin("order sell 71 ABC at 20 --as BOB");
             awaitOrder(postgres, 71);
-            Process second = launch("second", export);
+
+            try (Connection connection = postgres.getPostgresDatabase().getConnection();
+                    Statement statement = connection.createStatement()) {
+                statement.execute("ALTER ROLE postgres SET default_transaction_read_only TO on");
+                endSessions(statement);
+                admin("order sell 73 ABC at 20 --as BOB");
+                Polling.until(() -> said("first"), said -> said.contains("the server is a replica, or read-only"));
+                statement.execute("ALTER ROLE postgres RESET default_transaction_read_only");
+            }
+            awaitOrder(postgres, 73);
+
+            Process second = launch("second", export + " --standby");
             Polling.until(() -> said("second"), said -> said.contains("standby: the store is fed through backend"));
 
             first.destroyForcibly().waitFor();
@@ -176,6 +187,11 @@ final class ReadersElsewhereTest {
             Typed.alone("log export check --dir " + nodes.cluster.nodes().get(0).folder() + store)
                     .says("clean: the store holds what the stream says");
         }
+    }
+
+    private static void endSessions(Statement statement) throws SQLException {
+        statement.execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity"
+                + " WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()");
     }
 
     private static EmbeddedPostgres startPostgres() {

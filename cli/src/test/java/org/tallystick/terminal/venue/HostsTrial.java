@@ -28,7 +28,8 @@ public final class HostsTrial {
     private static final String SECOND = "10.0.0.2";
     private static final String THIRD = "10.0.0.3";
     private static final List<String> HOSTS = List.of(FIRST, SECOND, THIRD);
-    private static final String STORE = "postgres://postgres@" + Machines.DESK + ":5432/postgres?schema=public";
+    private static final String STORE =
+            "postgres://postgres@" + Machines.DESK + ":5432/postgres?schema=public&sslmode=disable";
     private static final String UP = "tally venue up";
     private static final int EXPORT_METRICS = 20_052;
     private static final int BACKUP_METRICS = 20_050;

@@ -4,11 +4,13 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.postgresql.PGConnection;
@@ -39,12 +41,24 @@ final class PostgresStore extends RowStore {
     private static final Pattern VIEW = Pattern.compile("CREATE OR REPLACE VIEW (\\w+)");
     private static final Pattern INDEX = Pattern.compile("INDEX IF NOT EXISTS (\\w+)");
 
+    /** The tables whose rows change, unless they have a key or a replica identity. */
+    private static final String WITHOUT_IDENTITY = """
+            SELECT relname FROM pg_class
+            WHERE oid IN (to_regclass('%s'), to_regclass('%s')) AND relkind = 'r' AND relreplident = 'd'
+                AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = pg_class.oid AND indisprimary)""".formatted(StoreTables.CHECKPOINT, StoredBooks.TABLE);
+
     private final PostgresAddress address;
 
     /** The store of all shards; null unless this store is a shard. */
     private final PostgresStore whole;
 
     private final CopyRows rows = new CopyRows();
+
+    /** Marks the session that has the lock. */
+    private final String token = UUID.randomUUID().toString();
+
+    private final SessionWatch watch = new SessionWatch(() -> this.session, SessionWatch.INTERVAL);
+    private volatile PostgresSession session;
     private Connection connection;
 
     PostgresStore(PostgresAddress address) {
@@ -52,15 +66,14 @@ final class PostgresStore extends RowStore {
     }
 
     private PostgresStore(PostgresAddress address, PostgresStore whole) {
-        super(address.shown(), Dialect.POSTGRES);
+        super(address.toString(), Dialect.POSTGRES);
         this.address = address;
         this.whole = whole;
     }
 
     @Override
     void prepare(ExportOptions wanted) throws SQLException {
-        connect();
-        lock();
+        connectAndLock();
         // Even with IF NOT EXISTS, the statement needs the right to create schemas.
         if (number("SELECT count(*) FROM pg_namespace WHERE nspname = CAST(? AS name)", address.schema()) == 0) {
             if (number("SELECT CAST(has_database_privilege(current_database(), 'CREATE') AS INTEGER)") == 0) {
@@ -71,6 +84,22 @@ final class PostgresStore extends RowStore {
             connection.commit();
         }
         createTables(wanted);
+        identifyRows();
+    }
+
+    /** If a database publishes its tables, it rejects an update of rows that have no replica identity. */
+    private void identifyRows() throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet table = statement.executeQuery(WITHOUT_IDENTITY)) {
+            while (table.next()) {
+                run("ALTER TABLE " + table.getString(1) + " REPLICA IDENTITY FULL");
+            }
+        }
+    }
+
+    @Override
+    void inTurn(Work work) throws SQLException {
+        watch.during(work);
     }
 
     @Override
@@ -84,6 +113,7 @@ final class PostgresStore extends RowStore {
      */
     @Override
     void opened(ExportCheckpoint at) throws SQLException {
+        identifyRows();
         define(version() < ExportTable.VERSION ? List.of() : dialect().views());
     }
 
@@ -95,8 +125,7 @@ final class PostgresStore extends RowStore {
             return;
         }
         synchronized (whole) {
-            whole.connect();
-            whole.lock();
+            whole.connectAndLock();
             super.migrateAtUpgrade();
             whole.unite(whole.shards());
         }
@@ -130,8 +159,7 @@ final class PostgresStore extends RowStore {
             throw new ExportException(
                     name() + ": the schema public is shared, and is not renamed. Export into another one");
         }
-        connect();
-        lock();
+        connectAndLock();
         for (int shard : hasShards ? shards() : List.<Integer>of()) {
             renameSchema(schemaOf(shard), quoted(old + "_shard_" + shard));
         }
@@ -180,15 +208,16 @@ final class PostgresStore extends RowStore {
 
     @Override
     void connectForReading() throws SQLException {
-        connect();
+        connect(false);
         run("SET work_mem TO '256MB'");
         connection.commit();
         connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
         connection.setReadOnly(true);
     }
 
-    private void connect() throws SQLException {
-        connection = DriverManager.getConnection(address.jdbcUrl(), address.properties());
+    private void connect(boolean writes) throws SQLException {
+        session = PostgresSession.open(address, writes);
+        connection = session.connection();
         use(connection);
         int version = connection.getMetaData().getDatabaseMajorVersion();
         if (version < OLDEST_SERVER) {
@@ -201,8 +230,11 @@ final class PostgresStore extends RowStore {
         connection.commit();
     }
 
-    private void lock() throws SQLException {
+    private void connectAndLock() throws SQLException {
+        connect(true);
         StoreLock.take(connection, address.schema(), name());
+        run("SET tallystick.export TO '" + token + "'");
+        connection.commit();
     }
 
     private String schema() {
@@ -213,9 +245,13 @@ final class PostgresStore extends RowStore {
         return '"' + name.replace("\"", "\"\"") + '"';
     }
 
-    /** Without auto-commit, the first statement begins a transaction. */
+    /** Without auto-commit, the first statement begins a transaction. A pooler may have changed its mode since the login. */
     @Override
-    void begin() {}
+    void begin() throws SQLException {
+        if (number("SELECT count(*) WHERE current_setting('tallystick.export', true) = '" + token + "'") == 0) {
+            throw new SQLException(PostgresSession.sharedSession(), PostgresFailures.REJECTED);
+        }
+    }
 
     @Override
     void append(TableRows added) throws SQLException {

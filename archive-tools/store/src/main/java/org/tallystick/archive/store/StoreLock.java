@@ -1,7 +1,6 @@
 package org.tallystick.archive.store;
 
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -69,11 +68,12 @@ public final class StoreLock {
             return Optional.empty();
         }
         PostgresAddress address = PostgresAddress.parse(store);
-        try (Connection connection = DriverManager.getConnection(address.jdbcUrl(), address.properties())) {
+        try (PostgresSession session = PostgresSession.open(address, true)) {
+            Connection connection = session.connection();
             connection.setNetworkTimeout(Runnable::run, QUERY_TIMEOUT_MS);
             return holder(connection, address.schema(), address.schema() + "_shard_0");
         } catch (SQLException e) {
-            throw new ExportException(address.shown() + ": " + e.getMessage(), e);
+            throw new ExportException(address + ": " + e.getMessage(), e);
         }
     }
 
@@ -88,16 +88,10 @@ public final class StoreLock {
         }
     }
 
-    /** Whether a failure only means that another export has the lock, or that the server cannot be reached now. */
+    /** Whether a failure only means that another export has the lock, or that the server cannot be written now. */
     public static boolean isOutOfReach(Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            // Class 08 is a lost connection, and 57P a server that stops, starts or has ended the session. With 42P06,
-            // another export has just set the schema aside.
-            if (cause instanceof SQLException sql
-                    && String.valueOf(sql.getSQLState()).matches("08(?!004)...|57P0[1-3]|42P06|" + NOT_AVAILABLE)) {
-                return true;
-            }
-        }
-        return false;
+        // With 42P06, another export has just set the schema aside.
+        return PostgresFailures.isOutage(failure)
+                || PostgresFailures.stateOf(failure).matches("42P06|" + NOT_AVAILABLE);
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
  * memory for one value.
  */
 record StoredBooks(RowStore store) {
-    private static final String TABLE = "export_books";
+    static final String TABLE = "export_books";
     private static final int PART_LENGTH = 1 << 20;
 
     void create() throws SQLException {

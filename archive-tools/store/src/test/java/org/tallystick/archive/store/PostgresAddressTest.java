@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.postgresql.Driver;
 import org.tallystick.archive.table.ExportException;
 
 /** Addresses as the driver understands them; nothing connects. */
@@ -28,7 +28,7 @@ final class PostgresAddressTest {
     void shouldRead(String text, String expected) {
         PostgresAddress address = PostgresAddress.parse(text);
 
-        Properties read = Driver.parseURL(address.jdbcUrl(), address.properties());
+        Properties read = address.servers(Map.of()).get(0);
         assertEquals(
                 expected,
                 String.join(
