@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.tallystick.codecs.internal.NativeLibraries;
 import org.tallystick.codecs.internal.SourceAddress;
 import org.tallystick.node.Member;
 import org.tallystick.node.local.DetachedJvm;
@@ -47,6 +48,16 @@ record Part(
 
     static String text(InetSocketAddress address) {
         return address == null ? null : address.getHostString() + ":" + address.getPort();
+    }
+
+    /** Lets DuckDB unpack its library into the venue's directory, if the temporary directory is mounted noexec. */
+    List<String> nativeFlags(Path venueFolder) {
+        Path usual = NativeLibraries.folder();
+        return (kind == PartKind.HTTP || kind == PartKind.EXPORT)
+                        && NativeLibraries.isNoexec(usual)
+                        && !NativeLibraries.isNoexec(venueFolder)
+                ? List.of("-Djava.io.tmpdir=" + venueFolder, "-Dtally.sessions=" + usual)
+                : List.of();
     }
 
     /** Flags for the JVM of any part but a node. */

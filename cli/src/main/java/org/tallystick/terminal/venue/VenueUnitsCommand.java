@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.archive.store.PostgresSettings;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine.Command;
@@ -175,11 +176,16 @@ final class VenueUnitsCommand extends VenueJob {
             flags.addAll(venue.nodeFlags(part.shard()));
         } else {
             flags.addAll(part.jvmFlags(venue.file.heap(part.kind())));
+            flags.addAll(part.nativeFlags(venue.folder));
             // A private /tmp is emptied at each start, and every new name of a session stays in the exchange.
             // A copy of the directory must not give another host the same names.
             flags.add("-Dtally.sessions="
                     + (venue.isSpread() ? venue.folder.resolve("host-" + venue.host) : venue.folder));
             environment.add("Environment=" + quoted(SecretsFile.VARIABLE + "=" + venue.folder.resolve(Venue.SECRETS)));
+        }
+        if (part.kind() == PartKind.EXPORT && venue.file.exportFile() == null) {
+            PostgresSettings.withoutPasswords(System.getenv())
+                    .forEach((variable, value) -> environment.add("Environment=" + quoted(variable + "=" + value)));
         }
         if (System.getenv("JAVA_HOME") != null) {
             environment.add("Environment=" + quoted("JAVA_HOME=" + System.getenv("JAVA_HOME")));

@@ -419,6 +419,7 @@ final class VenueUpCommand extends VenueJob {
             new VenueKeys(venue).putBackCertificate();
         }
         List<String> flags = new ArrayList<>(part.jvmFlags(venue.file.heap(part.kind())));
+        flags.addAll(part.nativeFlags(venue.folder));
         flags.add(PartProcess.flag(venue, part));
         Process process = new DetachedJvm(venue.folder, part.log())
                 .start(commands().mainClass(), venue.file.heap(part.kind()), flags, part.arguments(), venue.secrets());
