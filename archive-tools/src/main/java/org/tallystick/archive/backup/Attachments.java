@@ -263,7 +263,6 @@ public final class Attachments {
             if (Files.notExists(file)) {
                 new Disk().makeFolder(file.getParent());
                 AtomicFile.ownerOnly(file).forced().write(each.getValue());
-                DataFolder.force(file.getParent());
             }
         }
     }

@@ -226,7 +226,6 @@ final class SealFiles implements AutoCloseable {
             Files.createFile(next.draft(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode)));
         }
         next.write(bytes);
-        DataFolder.force(parent);
     }
 
     @Override

@@ -49,7 +49,7 @@ public final class AtomicFile implements Closeable {
         return new AtomicFile(file, Files.createTempFile(folder, file.getFileName() + "-", DRAFT));
     }
 
-    /** {@return this, which now forces the draft to the disk before it commits} */
+    /** {@return this, whose commit now survives a power cut} */
     public AtomicFile forced() {
         isForced = true;
         return this;
@@ -80,11 +80,25 @@ public final class AtomicFile implements Closeable {
      */
     public void commit() throws IOException {
         if (isForced) {
-            try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
-                channel.force(true);
-            }
+            force(draft);
         }
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        if (isForced) {
+            force(file.toAbsolutePath().getParent());
+        }
+    }
+
+    /**
+     * Forces a file's content, or a directory's entries, to the disk. A new name is durable only once its directory
+     * is forced.
+     *
+     * @param path of the file or directory
+     * @throws IOException if it cannot be forced
+     */
+    public static void force(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
     }
 
     @Override

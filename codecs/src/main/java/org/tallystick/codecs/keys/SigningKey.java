@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.internal.AtomicFile;
 
 /**
  * An Ed25519 key pair, of a client or of the nodes. Its file is PKCS #8 in PEM, as {@code openssl genpkey -algorithm
@@ -139,6 +140,7 @@ public class SigningKey {
                 FileChannel.open(file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), mode)) {
             out.write(StandardCharsets.US_ASCII.encode(pem()));
             out.force(true);
+            AtomicFile.force(file.toAbsolutePath().getParent());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -21,7 +21,6 @@ import org.tallystick.node.Membership;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.status.PeerView;
-import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.MemberCount;
 import org.tallystick.node.storage.Reseed;
 
@@ -73,7 +72,6 @@ public final class ClusterResize {
             AtomicFile.of(folder.resolve(PLAN), AtomicFile.DRAFT)
                     .forced()
                     .write((from + " to " + to + "\n").getBytes(StandardCharsets.US_ASCII));
-            DataFolder.force(folder);
         }
     }
 

@@ -12,6 +12,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.tallystick.codecs.internal.AtomicFile;
 
 /** The folder of a node's data, held by one process at a time. */
 public final class DataFolder implements AutoCloseable {
@@ -96,9 +97,7 @@ public final class DataFolder implements AutoCloseable {
 
     /** Forces a folder's entries to the disk: a new file is there only then. */
     public static void force(Path folder) throws IOException {
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        AtomicFile.force(folder);
     }
 
     /**

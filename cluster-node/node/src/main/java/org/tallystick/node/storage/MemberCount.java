@@ -44,7 +44,6 @@ public record MemberCount(int members, boolean isChanging) {
             AtomicFile.of(folder.resolve(FILE_NAME), AtomicFile.DRAFT)
                     .forced()
                     .write((members + (isChanging ? CHANGING : "") + "\n").getBytes(StandardCharsets.US_ASCII));
-            DataFolder.force(folder);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write to " + folder + ": " + e.getMessage(), e);
         }

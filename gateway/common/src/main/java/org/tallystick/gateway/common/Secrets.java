@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.tallystick.codecs.internal.AtomicFile;
 
 /** Makes, hashes and stores what must not be guessed. */
 public final class Secrets {
@@ -91,6 +92,7 @@ public final class Secrets {
             try {
                 Files.writeString(draft, text, StandardOpenOption.SYNC);
                 Files.createLink(file, draft);
+                AtomicFile.force(file.getParent());
             } catch (FileAlreadyExistsException e) {
                 // Its content stands.
             } finally {

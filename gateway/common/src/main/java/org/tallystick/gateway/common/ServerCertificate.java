@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.agrona.IoUtil;
 import org.tallystick.codecs.InternalApi;
+import org.tallystick.codecs.internal.AtomicFile;
 
 /** The key and certificate in a PKCS #12 file, which may be replaced while the server runs. Thread-safe. */
 public final class ServerCertificate {
@@ -180,7 +181,9 @@ public final class ServerCertificate {
             try (FileChannel written = FileChannel.open(fresh, StandardOpenOption.WRITE)) {
                 written.force(true);
             }
+            AtomicFile.force(fresh);
             Files.move(fresh, store, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.force(store.getParent());
         } finally {
             IoUtil.delete(hidden.toFile(), true);
         }
