@@ -66,7 +66,7 @@ public final class NodeCommand extends CommandGroup {
             },
             exitCodeList = {
                 "0:the node can be started",
-                "1:the node is running, or there is no source for its data",
+                "1:the node is running, another member lacks its log, or there is no source for its data",
                 "2:usage error"
             },
             footer = {"  tally node reseed node.properties", "  tally node reseed node.properties --from /mnt/backup"})

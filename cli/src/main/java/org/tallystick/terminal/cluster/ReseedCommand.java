@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.node.Member;
@@ -29,13 +30,13 @@ import picocli.CommandLine.Option;
             "Replaces a stopped node's data with a copy from the other nodes or a backup.",
             "For a node whose data is damaged or missing. Its vote stays; the old data moves to a dated folder",
             "in its own, and 'start' starts the node. Without a copy, the node replays the whole log from its",
-            "leader. Reseed a node only while the others have everything that was acknowledged: see 'Reseeding a",
-            "node' in docs/operating/failures.md. With --members, run it where the node's --folder is, with a key of the",
+            "leader. It refuses unless every other member has this node's log.",
+            "With --members, run it where the node's --folder is, with a key of the",
             "role view. 'tally node reseed' takes all that from the node's settings."
         },
         exitCodeList = {
             "0:the folder is ready to be filled",
-            "1:the node is running, or there is no source for its data"
+            "1:the node is running, another member lacks its log, or there is no source for its data"
         },
         footerHeading = "%nExample:%n",
         footer = {
@@ -121,21 +122,27 @@ final class ReseedCommand extends ClusterCommands.ClusterJob {
                     "node " + id + " is not emptied: every other node was emptied itself, or has"
                             + " no data; there is no source for its data");
         }
+        NodeConfig config = cluster.nodes().get(id).config();
+        List<String> unreadable = new ArrayList<>();
+        peers(cluster, id, unreadable::add);
+        options.checkOthersHaveLog(config, unreadable, () -> peers(cluster, id, this::warn), this::warn);
+        List<NodeFolder> sources = peers(cluster, id, problem -> {}).stream()
+                .filter(peer -> Reseed.mayBeSource(peer.path()))
+                .toList();
         try (Progress progress = progress("reseeding", "bytes")) {
-            options.reseed(
-                    cluster.nodes().get(id).config(), peers(cluster, id), progress, text -> say(List.of(id), text));
+            options.reseed(config, sources, progress, text -> say(List.of(id), text));
         }
     }
 
-    private List<NodeFolder> peers(LocalCluster cluster, int id) {
+    private static List<NodeFolder> peers(LocalCluster cluster, int id, Consumer<String> onUnreadable) {
         List<NodeFolder> peers = new ArrayList<>();
         for (LocalNode other : cluster.nodes()) {
             try {
-                if (other.id() != id && Reseed.mayBeSource(other.folder())) {
+                if (other.id() != id) {
                     peers.add(NodeFolder.open(other.folder()));
                 }
             } catch (StorageException e) {
-                warn("node " + other.id() + " cannot be read: " + e.getMessage());
+                onUnreadable.accept("node " + other.id() + " cannot be read: " + e.getMessage());
             }
         }
         return peers;

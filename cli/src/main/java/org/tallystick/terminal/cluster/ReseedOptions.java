@@ -2,12 +2,16 @@ package org.tallystick.terminal.cluster;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.restore.RecordSpan;
+import org.tallystick.archive.restore.ReseedCheck;
 import org.tallystick.archive.restore.ReseedPlan;
 import org.tallystick.archive.source.MemberArchives;
+import org.tallystick.archive.source.NodeArchive;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.storage.CopyNote;
@@ -20,6 +24,8 @@ import picocli.CommandLine.Option;
 
 /** How a stopped node is reseeded, on this machine's cluster or on its own machine; a mixin of both commands. */
 final class ReseedOptions extends SharedOptions {
+    private static final Duration CATCH_UP = Duration.ofSeconds(10);
+
     @Option(
             names = "--from",
             paramLabel = "FOLDER",
@@ -35,6 +41,12 @@ final class ReseedOptions extends SharedOptions {
     @Option(names = "--delete", description = "Delete what was there instead of moving it aside.")
     private boolean isDelete;
 
+    @Option(
+            names = "--force",
+            description = "Reseed although another member is unavailable or lacks a part of this node's log."
+                    + " Acknowledged orders may be lost.")
+    private boolean isForced;
+
     /** Reseeds a node on its own machine, from the archives of the other members. */
     void reseedOverNetwork(NodeConfig node, Consumer<String> warn, Consumer<String> say) throws IOException {
         try {
@@ -45,18 +57,38 @@ final class ReseedOptions extends SharedOptions {
         }
         try (MemberArchives peers = MemberArchives.ofPeers(node);
                 Progress progress = progress("reseeding", "bytes")) {
-            for (int id : peers.silent()) {
-                warn.accept(
-                        "the member at " + node.members().get(id)
-                                + " does not answer. Start this node only when that one runs: it may have orders that the others lack");
-            }
             if (peers.answering().stream().allMatch(peer -> peer.log() == null)) {
                 throw new IllegalStateException("node " + node.memberId() + " is not emptied: no other member "
                         + (peers.answering().isEmpty() ? "answers" : "has a log")
                         + ", so there is no source for its data");
             }
+            List<String> silent = peers.silent().stream()
+                    .map(id -> "the member at " + node.members().get(id) + " does not answer")
+                    .toList();
+            checkOthersHaveLog(node, silent, () -> refreshed(peers), warn);
             reseed(node, peers.answering(), progress, say);
         }
+    }
+
+    private static List<NodeArchive> refreshed(MemberArchives peers) {
+        peers.answering().forEach(NodeArchive::refresh);
+        return peers.answering();
+    }
+
+    /** Throws unless every other member has the node's log. {@code unreadable} has a line for each that is not read. */
+    void checkOthersHaveLog(
+            NodeConfig node,
+            List<String> unreadable,
+            Supplier<List<? extends NodeSource>> readable,
+            Consumer<String> warn) {
+        List<String> obstacles =
+                unreadable.isEmpty() ? ReseedCheck.obstacles(node.folder(), readable, CATCH_UP) : unreadable;
+        if (!obstacles.isEmpty() && !isForced) {
+            throw new IllegalStateException("node " + node.memberId() + " is not emptied, because acknowledged orders"
+                    + " could be lost: " + String.join("; ", obstacles) + ". Start the other members, and repeat this"
+                    + " when they have caught up. If they never can, --force accepts the loss");
+        }
+        obstacles.forEach(warn);
     }
 
     /** Reseeds a node whose readable peers these are, and says what it did. */

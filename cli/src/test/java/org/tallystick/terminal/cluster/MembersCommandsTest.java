@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.node.ExchangeNode;
 import org.tallystick.node.status.RemoteCluster;
+import org.tallystick.node.storage.Reseed;
 import org.tallystick.testing.NodeThread;
 import org.tallystick.testing.Polling;
 
@@ -92,6 +93,9 @@ final class MembersCommandsTest {
 
         running[1].stop();
         running[2].stop();
+        nodes.expect(FAILED, "cluster reseed ALL ADMIN --node 2 --folder " + lost, "does not answer", "--force");
+        assertTrue(Reseed.hasLog(lost));
+        nodes.expect(DONE, "cluster reseed ALL ADMIN --node 2 --force --folder " + lost, "does not answer", "emptied");
         IoUtil.delete(lost.toFile(), false);
         start(2);
         String waiting = Polling.until(
