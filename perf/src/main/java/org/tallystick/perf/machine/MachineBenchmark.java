@@ -75,8 +75,12 @@ public record MachineBenchmark(Path dir, int nodes, Duration length) implements 
         } catch (IOException noMountTable) {
             type = "unknown";
         }
-        notes.details().put("file_system", type);
+        String scheduler = DiskScheduler.of(disk);
+        notes.details().put("file_system", type).put("io_scheduler", scheduler);
         notes.remark("syncs in %s, file system %s", disk, type);
+        notes.remark(
+                "I/O scheduler: %s%s",
+                scheduler, "bfq".equals(scheduler) ? "" : "; backup, sealer and export yield the disk only under bfq");
         if (List.of("tmpfs", "ramfs").contains(type)) {
             notes.remark(
                     "warning: %s is memory, where a sync makes nothing durable: name the data disk with --dir", type);
