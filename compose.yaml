@@ -8,6 +8,8 @@ x-process: &process
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   shm_size: 512m
+  # Stated for all, because runc before 1.3.2 gives a container without shares more weight than one with 2048.
+  cpu_shares: 1024
   # DuckDB unpacks its library here, and loads it.
   tmpfs: ["/tmp:exec,mode=1777"]
 
@@ -44,7 +46,6 @@ x-node-environment: &node-environment
   TALLYSTICK_OPEN_NETWORK: "true"
   TALLYSTICK_NODE_KEY: /keys/nodes.key
   TALLYSTICK_METRICS: 0.0.0.0:9100
-  TALLYSTICK_WHEN_EMPTY: reseed
   PROBE_PORT: "9100"
 
 x-operator: &operator
@@ -96,16 +97,19 @@ services:
   # Sends the genesis, and registers the gateway's key for a participant that represents all traders.
   setup:
     <<: *operator
-    volumes: ["keys:/keys:ro", "gateway-keys:/data:ro"]
+    volumes: ["keys:/keys", "gateway-keys:/data:ro"]
     entrypoint:
       - bash
       - -euc
       - |
+        participants=$$(tally participant list --json --timeout=300)
+        # The nodes cannot write this note themselves. With it, they refuse to begin a new exchange on empty volumes.
+        echo /data/node >/keys/node.properties.started
+        sync /keys/node.properties.started /keys
         if cmp -s /keys/operator.key /data/gateway.key; then
           echo "The gateway still has the operator's key. See 'Replacing an admin key' in docs/operating/deployment.md."
           exit
         fi
-        participants=$$(tally participant list --json --timeout=300)
         [[ $$participants == *'"name":"GATEWAY","roles":["gateway","all-traders"]'* ]] ||
           tally participant add GATEWAY --roles=gateway,all-traders
         tally keys register /data/gateway.key --participant=GATEWAY --client=gateway --roles=view,trade,risk

@@ -61,7 +61,7 @@ has 1 'terminationGracePeriodSeconds: 70' all
 has 0 externalTrafficPolicy default
 has 1 'externalTrafficPolicy: Local' all
 has 1 '"--restored-at=2026-03-01T09:30:00Z"' all
-has 2 'ephemeral-storage: ' default
+has 4 'ephemeral-storage: ' default
 has 0 'TALLY_BACKUP\|ReadWriteMany' default
 has 2 ReadWriteMany all
 has 4 'mountPath: /backups/1, readOnly' all
@@ -69,6 +69,9 @@ has 1 'minReadySeconds: 45' default
 has 1 '- register-gateway$' default
 has 0 'roles=.*\(admin\|money\)' default
 has 0 9880 default
+has 5 '- await-key$' default
+has 1 '- check-backup$' default
+has 0 'check-backup\|NoBackup' least
 has 1 'args: \["binary",.*"--tls-keystore=/keys/keystore.p12"' all
 has 1 'protocol: TCP, port: 9880' all
 has 1 'sizeLimit: 1232Mi' all
@@ -96,7 +99,7 @@ render explicit --set fix.service.type=LoadBalancer,fix.allowPlain=true,node.hea
     --set 'gateway.service.type=NodePort,gateway.url=https://example.com,gateway.trustedProxies={10.0.0.1}' \
     --set gateway.resources.limits.ephemeral-storage=1Gi --set-json 'setup.gatewayRoles=[]'
 has 0 WARNING explicit
-has 1 'ephemeral-storage: ' explicit
+has 2 'ephemeral-storage: ' explicit
 has 0 'register-gateway\|--client=gateway' explicit
 
 has 1 'whenUnsatisfiable: ScheduleAnyway' default
@@ -108,7 +111,7 @@ for line in DoNotSchedule 'maxSkew: 2' 'minDomains: 4' 'values: \["a","b","c"\]'
     has 1 "$line" zones
 done
 has 4 '^  maxUnavailable: 1$' zones
-javac -Xlint:all -Werror -d "$out/classes" "$chart/files/LearnSite.java"
+javac -Xlint:all -Werror -d "$out/classes" "$chart"/files/*.java
 render pinned --set "$zones" --set-json 'node.settings.site="a,a,b,b,c"'
 has 1 ' site=a,a,b,b,c$' pinned
 has 0 'ClusterRole\|LearnSite' pinned
@@ -140,9 +143,11 @@ has 1 'args: \["gateway",.*"--sealer=0=' reused
 has 2 'preStop: .*sleep, "10"' reused
 
 for name in gateway fix; do
-    warns "$name.allowPlain" "$name.service.type=LoadBalancer"
-    warns "$name.allowPlain" "$name.service.type=NodePort"
+    for type in LoadBalancer NodePort; do
+        refuses "$name.tlsSecret" ex "$chart" "${key[@]}" --set "$name.service.type=$type"
+    done
 done
+refuses gateway.tlsSecret ex "$chart" "${key[@]}" --set 'gateway.service.type=NodePort,gateway.trustedProxies={10.0.0.1}'
 for name in node gateway fix feed backup seal relay; do
     warns "$name.resources.limits.memory" "shards=2,$name.heap=16g"
 done
@@ -170,7 +175,7 @@ docker-compose --file compose.yaml config | sed -n '/^  binary:/,/^  [a-z]/p' >"
 has 1 'host_ip: 127.0.0.1' compose-binary
 has 0 'source: .*keys$\|allow-plain' compose-binary
 cp compose.yaml "$out/compose.yaml"
-has 2 '^ *sync ' compose
+has 3 '^ *sync ' compose
 
 # Its start fails if the manual has lost a block of commands that the trials run.
 scripts/guest/trial --help >/dev/null

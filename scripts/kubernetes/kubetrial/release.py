@@ -39,6 +39,9 @@ class Release:
     def reinstall(self, *options: str) -> None:
         self._helm("install", *self._options, *options)
 
+    def rehearse_install(self) -> None:
+        call("helm", "install", NAME, HERE / "tallystick", "--dry-run=server", *self._options)
+
     def upgrade(self, *options: str) -> None:
         self._helm("upgrade", "--reuse-values", *options)
 

@@ -82,11 +82,7 @@ class Trial:
         self._release.install(len(self._symbols), values)
         machines = {pod["spec"]["nodeName"] for pod in self._release.pods("node", self._shard)}
         require(len(machines) == self._machines.count, f"the members share machines: {machines}")
-        # A process exits if the setup Job has not registered its key yet.
-        mishaps = self._machines.mishaps
-        early = [each for each in mishaps if "exited with 1:" in each and not each.startswith(f"{NAME}-shard-")]
-        mishaps[:] = [each for each in mishaps if each not in early]
-        return f"{sum(map(is_ready, self._release.pods()))} pods are ready, after {len(early)} restarts"
+        return f"{sum(map(is_ready, self._release.pods()))} pods are ready"
 
     def trade(self) -> None:
         keys = json.loads(self._release.tally("keys", "list", "--json"))["keys"]
@@ -209,6 +205,12 @@ class Trial:
             self._api.send("DELETE", f"persistentvolumeclaims/{claim}")
         wait_for("the claims to go", lambda: not claims())
         source = f'--set-json=restore.claim="{NAME}-backup-{{shard}}"'
+        try:
+            self._release.rehearse_install()
+        except TrialError as failure:
+            require("an empty exchange would start" in str(failure), str(failure))
+        else:
+            raise TrialError("an empty exchange started beside the backup")
         self._release.reinstall("--set=restore.id=trial,restore.takeOver=true", source)
         self.delete(leads=False)
         self._release.upgrade("--set=restore.id=,restore.takeOver=false")

@@ -76,9 +76,9 @@ gateway:
   heap: 4g
   # The address that users call. Empty for that of the Service.
   url: ""
-  # A Secret with `keystore.p12` and `password`. Without it, put a proxy with TLS in front.
+  # A Secret with `keystore.p12` and `password`. A LoadBalancer or NodePort needs it.
   tlsSecret: ""
-  # Silences the warning about a LoadBalancer or NodePort without tlsSecret. So does an https `url` with trustedProxies.
+  # States that something else encrypts the traffic, so that tlsSecret is not needed. So does an https `url` with trustedProxies.
   allowPlain: false
   trustedProxies: []
   # Copies the seal from the sealers, to serve proofs. Turn it off for an image whose gateway lacks --sealer.

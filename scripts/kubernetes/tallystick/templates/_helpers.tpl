@@ -89,7 +89,6 @@ openNetwork=true
 nodeKey=/keys/nodes.key
 bootstrapKey={{ join "," .root.Values.keys.bootstrap }}
 metrics=0.0.0.0:9100
-whenEmpty=reseed
 {{- $settings := .root.Values.node.settings }}
 {{- /* It is the default, and an older image does not know the word. */}}
 {{- if eq (toString ($settings).threading) "auto" }}{{ $settings = omit $settings "threading" }}{{ end }}

@@ -44,11 +44,20 @@
 {{- end }}
 {{- range $shard := until (int .Values.shards) }}
 {{- $part := dict "root" $ "component" "node" "shard" $shard }}
-{{- with $id := include "tallystick.restoreId" $part }}
 {{- $name := include "tallystick.name" $part }}
+{{- with $id := include "tallystick.restoreId" $part }}
 {{- $running := lookup "apps/v1" "StatefulSet" $.Release.Namespace $name }}
 {{- if and $running (ne $id (dig "metadata" "annotations" "tallystick.org/restore" "" $running)) }}
 {{- fail (printf "restore.id: a restore replaces all members at once. First delete the StatefulSet %s, or leave its shard out of restore.shards" $name) }}
+{{- end }}
+{{- else }}
+{{- $backup := include "tallystick.name" (dict "root" $ "component" "backup" "shard" $shard) }}
+{{- $isLost := lookup "v1" "PersistentVolumeClaim" $.Release.Namespace $backup }}
+{{- range $id := until (int $.Values.node.replicas) }}
+{{- if lookup "v1" "PersistentVolumeClaim" $.Release.Namespace (printf "data-%s-%d" $name $id) }}{{ $isLost = false }}{{ end }}
+{{- end }}
+{{- if $isLost }}
+{{- fail (printf "shard %d has the backup %s, but none of its members' claims, so an empty exchange would start. Restore it with restore.id. For a new exchange, use another release name, or delete the release's remaining claims" $shard $backup) }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -8,7 +8,6 @@ WARNING: while restore.id is set, backup and seal are stopped, and a lost volume
 {{- if and $values (dig "enabled" true $values) (or (ne $name "relay") (gt (int $.Values.shards) 1)) }}
 {{- $part := dict "root" $ "name" $name "values" $values }}
 {{- include "tallystick.heapRisk" $part }}
-{{- if and $values.service (ne $name "binary") }}{{ include "tallystick.plainRisk" $part }}{{ end }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -28,15 +27,6 @@ WARNING: while restore.id is set, backup and seal are stopped, and a lost volume
 {{- end }}
 {{- if and $bytes (ge $need $bytes) }}
 {{- $problem := printf "%s must be less than %s.resources.limits.memory (%v), or the kernel kills the process as its heap grows" $what .name $limit }}
-WARNING: {{ $problem }}.
-{{- end }}
-{{- end }}
-
-{{- define "tallystick.plainRisk" -}}
-{{- $type := .values.service.type }}
-{{- $hasProxy := and .values.trustedProxies (hasPrefix "https:" .values.url) }}
-{{- if not (or (eq $type "ClusterIP") .values.tlsSecret .values.allowPlain $hasProxy) }}
-{{- $problem := printf "%s.service.type %s exposes API tokens and orders without TLS: set %[1]s.tlsSecret, or %[1]s.allowPlain=true if something else encrypts them" .name $type }}
 WARNING: {{ $problem }}.
 {{- end }}
 {{- end }}

@@ -13,6 +13,13 @@
 {{- if lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-shard-%d" .Release.Name (int .Values.shards)) }}
 {{- fail (printf "shards cannot shrink: shard %d exists, and its instruments and money would be gone" (int .Values.shards)) }}
 {{- end }}
+{{- range $name := list "gateway" "fix" }}
+{{- $values := get $.Values $name }}
+{{- $hasProxy := and $values.trustedProxies (hasPrefix "https:" (toString $values.url)) }}
+{{- if and $values.enabled (ne $values.service.type "ClusterIP") (not (or $values.tlsSecret $values.allowPlain $hasProxy)) }}
+{{- fail (printf "%s.service.type %s would expose API tokens and orders without TLS: set %[1]s.tlsSecret, or %[1]s.allowPlain=true if something else encrypts them" $name $values.service.type) }}
+{{- end }}
+{{- end }}
 {{- include "tallystick.restoreChecks" . }}
 {{- /* `helm template` prints no notes, so the warnings are also comments of the manifest. */}}
 {{- include "tallystick.risks" . | replace "WARNING" "# WARNING" }}

@@ -18,6 +18,10 @@ data:
     {{- include "tallystick.shardFile" $part | trim | nindent 4 }}
   node.properties: |
     {{- include "tallystick.nodeSettings" $part | nindent 4 }}
+  {{- if $.Values.backup.enabled }}
+  NoBackup.java: |
+    {{- $.Files.Get "files/NoBackup.java" | trim | nindent 4 }}
+  {{- end }}
   {{- if include "tallystick.learnsSite" $ }}
   LearnSite.java: |
     {{- $.Files.Get "files/LearnSite.java" | trim | nindent 4 }}

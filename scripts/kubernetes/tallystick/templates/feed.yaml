@@ -15,6 +15,7 @@
 ---
 {{ include "tallystick.deployment" $part }}
       {{- include "tallystick.antiAffinity" $part | nindent 6 }}
+      {{- include "tallystick.awaitKey" (merge (dict "key" "reader.key" "before" "[[ ! -e /data/feed/state ]] || exit 0") (pick $part "root" "shard" "values")) | nindent 6 }}
       containers:
         - {{ include "tallystick.container" $part | indent 10 | trim }}
           ports:

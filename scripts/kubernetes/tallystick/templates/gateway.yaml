@@ -26,6 +26,7 @@
 {{- $_ := set $part "args" $args }}
 {{ include "tallystick.deployment" $part }}
       {{- include "tallystick.antiAffinity" $part | nindent 6 }}
+      {{- include "tallystick.awaitKey" (merge (dict "key" "gateway.key") (pick $part "root" "shard" "values")) | nindent 6 }}
       {{- include "tallystick.drainedContainer" $part | nindent 6 }}
           ports:
             - {name: web, containerPort: 8080}

@@ -39,6 +39,7 @@ spec:
         {{- include "tallystick.peer" $nodes | nindent 8 }}
       ports:
         - {protocol: UDP}
+        - {protocol: TCP, port: 9100}
     - from:
         {{- include "tallystick.clients" $ | nindent 8 }}
       ports:
@@ -53,9 +54,14 @@ spec:
       ports:
         - {protocol: TCP, port: 20009}
         - {protocol: UDP, port: 20009}
-{{- with include "tallystick.sealerPort" $ }}
 ---
 {{ include "tallystick.policy" (dict "root" $ "component" "record") }}
+    # An empty member asks whether its shard has a backup.
+    - from:
+        {{- include "tallystick.peer" (dict "root" $ "component" "node") | nindent 8 }}
+      ports:
+        - {protocol: TCP, port: 9100}
+{{- with include "tallystick.sealerPort" $ }}
     - from:
         {{- include "tallystick.peer" (dict "root" $ "component" "gateway") | nindent 8 }}
       ports:

@@ -54,10 +54,11 @@ spec:
       {{- if $learnsSite }}
       serviceAccountName: {{ include "tallystick.name" (dict "root" $ "component" "site") }}
       {{- end }}
-      {{- if or $learnsSite $restoreId }}
+      {{- if or $learnsSite $restoreId $.Values.backup.enabled }}
       initContainers:
         {{- if $learnsSite }}{{ include "tallystick.siteContainer" $part | nindent 8 }}{{ end }}
-        {{- if $restoreId }}{{ include "tallystick.restoreContainer" $part | nindent 8 }}{{ end }}
+        {{- if $restoreId }}{{ include "tallystick.restoreContainer" $part | nindent 8 }}
+        {{- else if $.Values.backup.enabled }}{{ include "tallystick.checkBackup" $part | nindent 8 }}{{ end }}
       {{- end }}
       containers:
         - {{ include "tallystick.container" $part | indent 10 | trim }}

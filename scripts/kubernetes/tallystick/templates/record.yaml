@@ -14,6 +14,12 @@
       affinity:
         {{- include "tallystick.zoneAffinity" (dict "preferred" (slice . 2)) | nindent 8 }}
       {{- end }}
+      {{- $wait := dict "root" $ "shard" $shard "key" "reader.key" "data" "seal" "values" $seal "before" "[[ ! -e /data/seal/checkpoint ]] || exit 0" }}
+      {{- if $backup.enabled }}
+      {{- $_ = set (set $wait "data" "backup") "values" $backup }}
+      {{- $_ = set $wait "before" `[[ ! -d /data/backup || -z "$(find /data/backup -type f -size +0 -print -quit)" ]] || exit 0; java -Xmx64m /etc/tallystick/NoBackup.java & trap "kill $!" EXIT` }}
+      {{- end }}
+      {{- include "tallystick.awaitKey" $wait | nindent 6 }}
       containers:
         {{- if $backup.enabled }}
         {{- $args := list "backup" "create" "--follow" "--follow-restores" "--merge-after-upgrade" $members "--to=/data/backup" "--metrics=0.0.0.0:9100" "--open-network" }}
@@ -58,19 +64,24 @@
         - {name: {{ $name }}, persistentVolumeClaim: {claimName: {{ include "tallystick.name" (dict "root" $ "component" $name "shard" $shard) }}}}
         {{- end }}
         {{- end }}
-{{- if $sealerPort }}
+{{- if or $sealerPort $backup.enabled }}
 ---
 apiVersion: v1
 kind: Service
 metadata:
   {{- include "tallystick.metadata" $part | nindent 2 }}
 spec:
-  # A backup that is not ready must not keep the seal from the gateways.
+  # Gateways copy the seal, and empty members ask for the backup, also while the pod is not ready.
   publishNotReadyAddresses: true
   selector:
     {{- include "tallystick.selector" $part | nindent 4 }}
   ports:
-    - {name: seal, port: {{ $sealerPort }}}
+    {{- if $backup.enabled }}
+    - {name: metrics, port: 9100}
+    {{- end }}
+    {{- with $sealerPort }}
+    - {name: seal, port: {{ . }}}
+    {{- end }}
 {{- end }}
 {{- range $name := list "backup" "seal" }}
 {{- if (get $.Values $name).enabled }}

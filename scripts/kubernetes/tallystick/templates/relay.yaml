@@ -4,6 +4,7 @@
 {{- $_ := set $part "args" (concat $args (list "--metrics=0.0.0.0:9100" "--open-network")) }}
 {{ include "tallystick.deployment" $part }}
       {{- include "tallystick.antiAffinity" $part | nindent 6 }}
+      {{- include "tallystick.awaitKey" (merge (dict "key" "relay.key") (pick $part "root" "shard" "values")) | nindent 6 }}
       containers:
         - {{ include "tallystick.container" $part | indent 10 | trim }}
           ports:
