@@ -30,6 +30,7 @@ import org.tallystick.terminal.console.HelpLayout;
 import org.tallystick.terminal.console.Interval;
 import org.tallystick.terminal.console.LocalPath;
 import org.tallystick.terminal.console.PlainWriter;
+import org.tallystick.terminal.console.SharedMemoryExit;
 import org.tallystick.terminal.console.StandardOutput;
 import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.console.TallyVersion;
@@ -156,6 +157,7 @@ public final class Tally implements Runnable {
         System.setErr(PlainWriter.ofErrors(System.err));
         Watchdog.startIfAsked(System.getenv());
         HeapWatch.startFor(command.getCommandName());
+        SharedMemoryExit.install();
         final int exitCode = command.execute(words.toArray(String[]::new));
         command.getOut().flush();
         ClassArchive.updateAfter(exitCode);

@@ -174,11 +174,11 @@ public final class Attachments {
             paths.getFD().sync();
         }
         addMissing(target, files);
-        // As the sealer leaves them, for a gateway that runs as another user.
+        // As the sealer leaves them.
         for (String name : files.keySet()) {
             Files.setPosixFilePermissions(
                     target.resolve(name),
-                    PosixFilePermissions.fromString(SealFolder.SALT.equals(name) ? "rw-r-----" : "rw-r--r--"));
+                    PosixFilePermissions.fromString(SealFolder.SALT.equals(name) ? "rw-------" : "rw-r--r--"));
         }
     }
 

@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.StorageException;
 
@@ -25,7 +25,7 @@ public final class BackupBranch {
     public static void copy(Backup backup, Path target) throws IOException {
         DataFolder lock = BackupFolder.lock(target);
         try (lock) {
-            Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rwx------"));
+            OwnerOnly.tighten(target);
             Files.createDirectories(target.resolve(BackupFolder.DRAFTS));
             BackupFolder to = new BackupFolder(target);
             long lastRun = backup.manifest().run();

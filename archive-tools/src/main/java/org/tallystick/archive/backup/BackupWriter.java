@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,6 +17,7 @@ import org.tallystick.archive.source.NodeLostException;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.source.Text;
 import org.tallystick.codecs.events.BlockEndedDecoder;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.node.access.TakeoverMark;
 import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.Frames;
@@ -434,10 +434,7 @@ public final class BackupWriter implements AutoCloseable {
                     folder.manifestFile(1), "is missing, though the folder has the data of later increments");
         }
         disk.makeFolder(path);
-        if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            // The log holds the tokens with which clients connect.
-            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
-        }
+        OwnerOnly.tighten(path);
         disk.makeFolder(path.resolve(BackupFolder.DRAFTS));
     }
 }

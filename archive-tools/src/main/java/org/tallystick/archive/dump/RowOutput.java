@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.codecs.schema.ByteText;
 
 /** Where rows go: a file or the standard output. A reader that closes its end of a pipe ends the output, which is no failure. */
@@ -29,9 +30,9 @@ public final class RowOutput implements AutoCloseable {
         try {
             Path folder = file.toAbsolutePath().getParent();
             if (folder != null) {
-                Files.createDirectories(folder);
+                OwnerOnly.createDirectory(folder);
             }
-            return new RowOutput(file.toString(), Files.newOutputStream(file));
+            return new RowOutput(file.toString(), Files.newOutputStream(OwnerOnly.claimFile(file)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

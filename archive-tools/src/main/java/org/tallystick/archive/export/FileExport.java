@@ -28,6 +28,7 @@ import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.codecs.schema.Names;
 
 /** Writes a node's recording to files, a table each, through a temporary DuckDB file, so that memory is bounded. */
@@ -90,7 +91,7 @@ public final class FileExport {
     /** Writes the files and lists them in the order of the tables; none if it was stopped. */
     public List<Written> run(NodeSource node, BooleanSupplier isStopped) {
         try {
-            Files.createDirectories(folder);
+            OwnerOnly.createDirectory(folder);
             try (FileChannel channel =
                     FileChannel.open(folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 lock(channel);

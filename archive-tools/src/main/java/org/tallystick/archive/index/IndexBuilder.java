@@ -18,6 +18,7 @@ import org.tallystick.archive.replay.FrameHandler;
 import org.tallystick.archive.replay.LogReplay;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.storage.StorageException;
 
@@ -55,7 +56,7 @@ final class IndexBuilder implements FrameHandler {
 
     boolean build() {
         try {
-            Files.createDirectories(index.folder);
+            OwnerOnly.createDirectory(index.folder);
             Path lockFile = index.folder.resolve(LOCK_FILE);
             try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                     FileLock lock = tryLock(channel)) {

@@ -26,6 +26,7 @@ import java.util.zip.InflaterInputStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.codecs.internal.Daemons;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.SnapshotSink;
 import org.tallystick.engine.snapshot.SnapshotException;
@@ -150,7 +151,8 @@ final class StateFile {
             byte[] buffer = new byte[BUFFER_BYTES];
             long stateBytes = 0;
             try (state;
-                    OutputStream raw = new CheckedOutputStream(Files.newOutputStream(next.draft()), checksum);
+                    OutputStream raw = new CheckedOutputStream(
+                            Files.newOutputStream(OwnerOnly.claimFile(next.draft())), checksum);
                     OutputStream out = new DeflaterOutputStream(raw, deflater, BUFFER_BYTES)) {
                 int read;
                 while ((read = state.readNBytes(buffer, 0, BUFFER_BYTES)) > 0) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.codecs.schema.CsvText;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.Side;
@@ -23,7 +24,8 @@ public final class BookCsv {
 
     /** Writes the books of some instruments by symbol, of all if none is named: bids, then asks, each by priority. */
     public static void write(ExchangeEngine engine, List<String> symbols, Path file) {
-        try (PrintWriter csv = new PrintWriter(Files.newBufferedWriter(file, StandardCharsets.US_ASCII))) {
+        try (PrintWriter csv =
+                new PrintWriter(Files.newBufferedWriter(OwnerOnly.claimFile(file), StandardCharsets.US_ASCII))) {
             csv.print("symbol,side,price,cl_ord_id,open_qty,displayed_qty\n");
             ReferenceData.instruments(engine).stream()
                     .filter(each -> symbols.isEmpty()

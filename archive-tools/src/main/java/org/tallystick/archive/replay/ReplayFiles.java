@@ -18,6 +18,7 @@ import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.SessionCreatedDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.codecs.schema.CsvText;
 import org.tallystick.codecs.schema.Name;
 import org.tallystick.engine.ExchangeEngine;
@@ -48,7 +49,7 @@ final class ReplayFiles implements FrameHandler, Closeable {
         this.folder = folder;
         this.engine = engine;
         this.unfinishedBook = folder.resolve("book.csv.part");
-        Files.createDirectories(folder);
+        OwnerOnly.createDirectory(folder);
         for (String earlier : List.of("trades.csv", "busts.csv", "book.csv", "events.txt", "summary.json")) {
             Files.deleteIfExists(folder.resolve(earlier));
         }
@@ -181,8 +182,8 @@ final class ReplayFiles implements FrameHandler, Closeable {
         }
 
         private BufferedWriter open() throws IOException {
-            return new BufferedWriter(
-                    new OutputStreamWriter(Files.newOutputStream(unfinished), StandardCharsets.US_ASCII));
+            return new BufferedWriter(new OutputStreamWriter(
+                    Files.newOutputStream(OwnerOnly.claimFile(unfinished)), StandardCharsets.US_ASCII));
         }
 
         /** Writes the lines so far anew, with more columns. */

@@ -27,6 +27,7 @@ import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.codecs.HighWaterMarkFormat;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.storage.ArchiveCatalog;
 import org.tallystick.node.storage.CopyNote;
@@ -167,7 +168,8 @@ final class NodeCopy implements AutoCloseable {
         NodeSource source = span.source();
         String stage = "copying to " + folder.path();
         Runnable report = () -> progress.onProgress(stage, "bytes", done, span.bytes());
-        Files.createDirectories(folder.archive());
+        OwnerOnly.claimDirectory(folder.path());
+        OwnerOnly.claimDirectory(folder.archive());
         Files.createDirectories(folder.cluster());
         List<Recording> recordings = new ArrayList<>();
         // Snapshots first: a running node deletes them when it has newer ones.

@@ -37,9 +37,7 @@ import org.tallystick.codecs.keys.SigningKey;
 public final class SealWriter implements AutoCloseable {
     private static final String DEFAULT_NAME = "tallystick";
     private static final String PUBLIC = "rw-r--r--";
-
-    /** A gateway that runs as another user needs the salt, and can be given the group. */
-    private static final String FOR_GROUP = "rw-r-----";
+    private static final String SECRET = "rw-------";
 
     private final SealFiles files;
     private final GrowingTree.TileListener onTile = this::onTile;
@@ -417,7 +415,7 @@ public final class SealWriter implements AutoCloseable {
 
     private void completeDraft(String origin) throws IOException {
         if (isKeyNew) {
-            files.replace(SealFiles.SIGNING_KEY, key.pem().getBytes(UTF_8), "rw-------");
+            files.replace(SealFiles.SIGNING_KEY, key.pem().getBytes(UTF_8), SECRET);
             isKeyNew = false;
         }
         if (isFromCopy()) {
@@ -428,7 +426,7 @@ public final class SealWriter implements AutoCloseable {
                 files.keep(signed());
             }
         }
-        files.replace(SealFolder.SALT, (HexFormat.of().formatHex(salt) + "\n").getBytes(UTF_8), FOR_GROUP);
+        files.replace(SealFolder.SALT, (HexFormat.of().formatHex(salt) + "\n").getBytes(UTF_8), SECRET);
         files.replace(
                 SealFolder.PUBLIC_KEY,
                 new SealKey(origin, key.publicKey()).text().getBytes(UTF_8),

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserDefinedFileAttributeView;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -122,6 +123,14 @@ final class FileExportTest {
             }
         }
         return cells;
+    }
+
+    @Test
+    void shouldWriteForTheOwnerAlone() throws IOException {
+        for (Path file :
+                List.of(csv.resolve("orders.csv"), jsonl.resolve("orders.jsonl"), parquet.resolve("orders.parquet"))) {
+            assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+        }
     }
 
     @Test

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -24,6 +23,7 @@ import org.tallystick.archive.backup.AttachmentSources;
 import org.tallystick.archive.backup.Attachments;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.restore.Restore;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.embedded.ShardFile;
@@ -332,12 +332,7 @@ public final class ClusterRestore {
 
     /** After this, no node starts here until {@link #run} has finished. */
     public void reserve() throws IOException {
-        if (Files.notExists(root)) {
-            Files.createDirectories(root.getParent());
-            // The log holds all orders, and the tokens with which clients connect.
-            Files.createDirectory(
-                    root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        }
+        OwnerOnly.claimDirectory(root);
         int count = spread == null ? Integer.parseInt(settings.get(SavedSettings.NODES)) : 1;
         for (Path node : nodeFolders().subList(0, count)) {
             Restore.reserve(node);

@@ -2,6 +2,7 @@ package org.tallystick.terminal.seal;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.tallystick.archive.proof.EventRange;
@@ -16,8 +17,8 @@ import org.tallystick.archive.source.NodeSource;
 import org.tallystick.client.seal.ConsistencyProof;
 import org.tallystick.client.seal.Leaves;
 import org.tallystick.client.seal.SignedCheckpoint;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.node.storage.StorageException;
-import org.tallystick.node.storage.WholeFile;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
@@ -82,7 +83,8 @@ final class SealProveCommand extends TallyCommand {
             System.out.writeBytes(proof.getBytes(StandardCharsets.UTF_8));
             System.out.flush();
         } else {
-            WholeFile.write(file, proof);
+            OwnerOnly.createDirectory(file.toAbsolutePath().getParent());
+            Files.writeString(OwnerOnly.claimFile(file), proof);
             say(
                     "%s has the proof, against the checkpoint of %,d events.",
                     file, seal.state().size());

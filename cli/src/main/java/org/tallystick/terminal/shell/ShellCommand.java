@@ -7,7 +7,6 @@ import java.io.InputStreamReader;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,6 +15,7 @@ import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
 import org.jline.terminal.Terminal;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Failures;
@@ -114,10 +114,7 @@ public final class ShellCommand extends TallyCommand {
                 ? history
                 : Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")), ".tally_history");
         try {
-            if (!Files.exists(file)) {
-                Files.createFile(
-                        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            }
+            OwnerOnly.claimFile(file);
         } catch (IOException | UnsupportedOperationException e) {
             warn("the history is not saved: " + Failures.messageOf(e));
         }

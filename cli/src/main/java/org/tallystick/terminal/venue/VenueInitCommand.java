@@ -4,9 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +11,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.IoUtil;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.LocalShards;
@@ -99,14 +97,7 @@ final class VenueInitCommand extends VenueJob {
         }
         checks.warnings().forEach(this::warn);
         boolean isNew = !Files.isDirectory(folder);
-        if (isNew) {
-            Files.createDirectories(folder);
-        }
-        if (VenueFolder.isOwn(folder) && Arrays.equals(folder.toFile().list(), new String[0])) {
-            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-        } else if (Files.getPosixFilePermissions(folder).contains(PosixFilePermission.OTHERS_EXECUTE)) {
-            warn("other users can enter " + folder + ", which will hold all orders. Give it mode 700");
-        }
+        OwnerOnly.claimDirectory(folder);
         String content = isSpread ? createSecrets(venue, isNew) : text();
         Files.writeString(path, content, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
         if (isSpread) {

@@ -3,7 +3,6 @@ package org.tallystick.terminal.venue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.archive.backup.Attachments;
 import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.node.local.LocalCluster;
 
@@ -28,8 +28,7 @@ record VenueKeys(Venue venue) {
     }
 
     void createFolder() throws IOException {
-        Files.createDirectories(
-                folder(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        OwnerOnly.createDirectory(folder());
     }
 
     /** The parts' secrets within the venue's directory, which no cluster knows of. */

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.tallystick.client.relay.TransferAudit;
 import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.DetachedJvm;
@@ -146,6 +146,7 @@ final class VenueUpCommand extends VenueJob {
             checks.checkRecordExists();
         }
         new KnownStores(venue.folder).check(venue, readApplied());
+        OwnerOnly.claimDirectory(venue.folder);
         return warnings;
     }
 
@@ -349,8 +350,7 @@ final class VenueUpCommand extends VenueJob {
         for (Part part : venue.parts) {
             // A unit can write only in directories that exist when it starts.
             for (Path folder : new PartFiles(venue, part).written()) {
-                Files.createDirectories(
-                        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                OwnerOnly.createDirectory(folder);
             }
         }
         List<PartProcess> running = running();

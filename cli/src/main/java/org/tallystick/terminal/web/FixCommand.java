@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.TokenSync;
@@ -130,7 +131,7 @@ public final class FixCommand extends TallyCommand {
         Path logFile = logFile(folder, address.getPort());
         try (RemoteExchange exchange = wait.untilRouted(way::open)) {
             if (folder != null) {
-                exchange.takeovers().keepIn(folder, log);
+                exchange.takeovers().keepIn(OwnerOnly.claimDirectory(folder), log);
             }
             wait.awaitLeader(exchange);
             connection.ensureGenesis(exchange);

@@ -17,6 +17,7 @@ import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.Shard;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.embedded.RemoteShards;
 import org.tallystick.embedded.ShardFile;
@@ -247,14 +248,14 @@ public final class GatewayCommand extends TallyCommand {
         return checked("", () -> Gateway.builder(config).timeDecimals(timeDecimals));
     }
 
-    private int serveLive() {
+    private int serveLive() throws IOException {
         RemoteExchange.Builder way = waits ? connection.patientBuilder() : connection.builder();
         boolean isPatient = waits || connection.shardFile() != null;
         check(data != null || connection.folder() != null, "--members needs --data, a folder for tokens and history");
         try (Gateway gateway = listen()) {
             ClusterWait wait = new ClusterWait(stop::isDone, gateway::notReady, this::log);
             try (RemoteExchange exchange = isPatient ? wait.untilRouted(way::open) : way.open()) {
-                exchange.takeovers().keepIn(server.folder(connection), this::log);
+                exchange.takeovers().keepIn(OwnerOnly.claimDirectory(server.folder(connection)), this::log);
                 if (isPatient) {
                     wait.awaitLeader(exchange);
                 }
@@ -263,7 +264,7 @@ public final class GatewayCommand extends TallyCommand {
         }
     }
 
-    private int serveShards() {
+    private int serveShards() throws IOException {
         check(
                 data != null || connection.folder() != null,
                 "--shard-file needs --data, a folder for the history of each shard");
@@ -271,6 +272,7 @@ public final class GatewayCommand extends TallyCommand {
         try (Gateway gateway = listen();
                 RemoteShards shards = new ClusterWait(stop::isDone, gateway::notReady, this::log)
                         .untilRouted(connection::openShards)) {
+            OwnerOnly.claimDirectory(folder);
             sealers.checkShards(number -> number < shards.all().size());
             shards.all().forEach(shard -> backup.verify(shard.exchange(), this::log));
             return serve(
@@ -341,7 +343,7 @@ public final class GatewayCommand extends TallyCommand {
 
     private int serveRecorded() throws IOException {
         check(!connection.isGiven(), "--recorded needs no cluster and no key");
-        Path folder = data != null ? data : Files.createTempDirectory("tally-gateway-");
+        Path folder = data != null ? OwnerOnly.claimDirectory(data) : Files.createTempDirectory("tally-gateway-");
         try {
             return serve(
                     listen(),

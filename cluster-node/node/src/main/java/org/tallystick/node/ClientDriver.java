@@ -53,6 +53,10 @@ public final class ClientDriver implements AutoCloseable {
             throw e;
         }
         CrowdedSockets.install(driver);
+        // The program's handler of uncaught exceptions decides whether the process ends.
+        sharedMemory.guard(removal -> {
+            throw removal;
+        });
     }
 
     /** Starts one on a thread of its own. Refuses a Java without the {@linkplain JvmFlags flags} that are needed. */
@@ -128,6 +132,7 @@ public final class ClientDriver implements AutoCloseable {
 
     @Override
     public void close() {
+        sharedMemory.endGuard();
         CloseHelper.close(quiet);
         driver.close();
         sharedMemory.close();

@@ -3,6 +3,7 @@ package org.tallystick.node;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.service.Cluster;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
 import org.tallystick.codecs.JvmFlags;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.consensus.ClockRule;
 import org.tallystick.node.consensus.Placement;
@@ -178,6 +180,7 @@ public final class ExchangeNode implements Agent {
         SharedMemory.removeOrphans();
         folder = DataFolder.take(config.folder());
         try {
+            OwnerOnly.claimDirectory(folder.path());
             log.openFile(config.logFile());
             // Whoever holds the folder knows that the node that ran here is dead: its shared memory would stay for
             // ever.
@@ -347,6 +350,9 @@ public final class ExchangeNode implements Agent {
         }
         ErrorHandler warn = e -> log.warn("while closing: " + e);
         CloseHelper.closeAll(warn, statusServer, takeovers, purgedLog);
+        if (sharedMemory != null) {
+            sharedMemory.endGuard();
+        }
         parts.close(warn, isHandover, wasLeader);
         CloseHelper.closeAll(warn, times, scrubber, metrics, sharedMemory);
         metrics = null;
@@ -515,8 +521,11 @@ public final class ExchangeNode implements Agent {
         }
     }
 
-    private void launch(NodeContexts contexts) {
+    private void launch(NodeContexts contexts) throws IOException {
+        // The folder itself may be a mount point of another user.
+        OwnerOnly.claimDirectory(folder.archive());
         parts.launchDriver(contexts, ownAddress);
+        sharedMemory.guard(loss -> failStop.fail("the check of its shared memory", loss));
         if (metrics != null) {
             metrics.onDriverStarted(Path.of(aeronFolder));
         }

@@ -1,13 +1,13 @@
 package org.tallystick.node;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.metrics.MetricsServer;
 
@@ -141,7 +141,7 @@ final class StartWait implements AutoCloseable {
 
     private void openLogFile() {
         try {
-            Files.createDirectories(config.folder());
+            OwnerOnly.claimDirectory(config.folder());
         } catch (IOException e) {
             throw new IllegalStateException("the data folder " + config.folder() + " cannot be used: " + e, e);
         }

@@ -24,6 +24,7 @@ import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.archive.table.TableRows;
 import org.tallystick.codecs.internal.NativeLibraries;
+import org.tallystick.codecs.internal.OwnerOnly;
 
 /**
  * A DuckDB file. DuckDB lets one process at a time open it. It needs no indexes: DuckDB keeps the least and the greatest
@@ -168,6 +169,7 @@ final class DuckDbStore extends RowStore {
             } else if (Files.exists(logOf(file)) && !isWhole()) {
                 dropForeignLog();
             }
+            OwnerOnly.claimFile(file);
         } catch (IOException e) {
             throw new ExportException("cannot make " + file + ": " + e, e);
         }
@@ -180,13 +182,14 @@ final class DuckDbStore extends RowStore {
     /** Creates the file under another name: DuckDB cannot always recover definitions of tables from its own log. */
     private void create(ExportOptions wanted) throws SQLException, IOException {
         Path unfinished = beside(file, ".unfinished");
-        Files.createDirectories(unfinished.getParent());
+        OwnerOnly.createDirectory(unfinished.getParent());
         // DuckDB would replay the log of a deleted file into the new one.
         for (Path left : List.of(logOf(file), unfinished, logOf(unfinished))) {
             Files.deleteIfExists(left);
         }
         IoUtil.delete(beside(file, ".tmp").toFile(), true);
         connect(unfinished, false);
+        OwnerOnly.claimFile(unfinished);
         begin();
         createTables(wanted);
         if (!hasShards) {

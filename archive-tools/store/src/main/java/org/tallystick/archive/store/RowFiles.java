@@ -15,6 +15,7 @@ import org.tallystick.archive.table.ColumnKind;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.codecs.schema.CsvText;
 
 /** Writes the rows of an open DuckDB store to files, each under another name until it is complete. Returns their numbers. */
@@ -39,7 +40,9 @@ public record RowFiles(RowStore store, FileFormat format) {
             // By the stored values, not by their text in the file.
             String sorted = "(" + select + ") stored ORDER BY stored." + order.replace(", ", ", stored.");
             long rows = statement.executeUpdate("COPY (SELECT " + columns(select, wide) + " FROM " + sorted + ") TO "
-                    + DuckDbStore.literal(next.draft()) + " (" + format.options + ")");
+                    + DuckDbStore.literal(OwnerOnly.claimFile(next.draft())) + " (USE_TMP_FILE false, " + format.options
+                    + ")");
+            OwnerOnly.keepGroupAccess(file, next.draft());
             next.commit();
             return rows;
         } catch (SQLException | IOException e) {

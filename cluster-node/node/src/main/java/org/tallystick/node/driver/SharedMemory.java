@@ -1,5 +1,6 @@
 package org.tallystick.node.driver;
 
+import io.aeron.CncFileDescriptor;
 import io.aeron.CommonContext;
 import java.io.File;
 import java.io.IOException;
@@ -11,8 +12,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.agrona.IoUtil;
+import org.tallystick.codecs.internal.Daemons;
+import org.tallystick.codecs.internal.OwnerOnly;
 
 /**
  * The folder of a media driver, beside a file that its process holds a lock on. Whoever gets the lock knows that the
@@ -30,10 +36,25 @@ public final class SharedMemory implements AutoCloseable {
             Pattern.compile(Pattern.quote(new File(PREFIX).getName()) + "\\d+-[0-9a-f]{8,16}");
     private static final String LOCK_SUFFIX = ".lock";
 
+    private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
+
     private final Path folder;
 
     /** Null for a folder that somebody else has named. */
     private final FileChannel lock;
+
+    private volatile boolean isGuarded;
+
+    /** The files of a running driver were removed. The driver keeps its streams, but can open no new one. */
+    public static final class RemovedException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        RemovedException(Path folder) {
+            super("the shared memory in " + folder + " was removed, so no new connection can be made. Start the"
+                    + " process again. systemd removes an ordinary user's files there at logout: run as a system user,"
+                    + " or use 'loginctl enable-linger'");
+        }
+    }
 
     private SharedMemory(Path folder, FileChannel lock) {
         this.folder = folder;
@@ -63,8 +84,48 @@ public final class SharedMemory implements AutoCloseable {
         }
     }
 
+    /**
+     * Closes the folder of a launched driver to other users, and watches it on a thread of its own. That thread reports
+     * the folder's removal, once.
+     */
+    public void guard(Consumer<RemovedException> onRemoval) {
+        try {
+            // A driver creates its folder again at the launch, with the usual mode.
+            OwnerOnly.claimDirectory(folder);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        isGuarded = true;
+        Daemons.named("shared-memory").newThread(() -> watch(onRemoval)).start();
+    }
+
+    /** Ends the watch. Call it before closing the driver, which removes the folder. */
+    public void endGuard() {
+        isGuarded = false;
+    }
+
+    private void watch(Consumer<RemovedException> onRemoval) {
+        Path cnc = folder.resolve(CncFileDescriptor.CNC_FILE);
+        while (isGuarded && !Files.notExists(cnc)) {
+            LockSupport.parkNanos(CHECK_INTERVAL_NS);
+        }
+        if (isGuarded && !isExiting()) {
+            onRemoval.accept(new RemovedException(folder));
+        }
+    }
+
+    /** Whether the shutdown hooks are running, some of which remove a driver's folder. */
+    private static boolean isExiting() {
+        try {
+            return Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+        } catch (IllegalStateException e) {
+            return true;
+        }
+    }
+
     @Override
     public void close() {
+        endGuard();
         IoUtil.delete(folder.toFile(), true);
         if (lock != null) {
             try (lock) {

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.JvmFlags;
 import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.codecs.internal.SourceAddress;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.types.SiteState;
@@ -132,7 +133,7 @@ public final class LocalCluster implements AutoCloseable {
         Path folder = config.folder();
         checkNotSharded(folder);
         try {
-            Files.createDirectories(folder);
+            OwnerOnly.claimDirectory(folder);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -157,7 +158,7 @@ public final class LocalCluster implements AutoCloseable {
      */
     public static void placeAt(LocalClusterConfig config, int basePort) throws IOException {
         checkNotSharded(config.folder());
-        locking(Files.createDirectories(config.folder()), TIMEOUT, () -> {
+        locking(OwnerOnly.claimDirectory(config.folder()), TIMEOUT, () -> {
             if (!ClusterFile.exists(config.folder())) {
                 ClusterFile.first(config, nodes -> basePort).write(config.folder());
             }

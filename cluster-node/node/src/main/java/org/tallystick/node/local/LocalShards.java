@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.WholeFile;
 
@@ -46,7 +47,7 @@ public final class LocalShards {
         // A configuration checks itself, before anything is written.
         config.apply(folderOf(folder, 0));
         try {
-            Files.createDirectories(folder);
+            OwnerOnly.claimDirectory(folder);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -126,7 +127,7 @@ public final class LocalShards {
         for (int number = 0; number < count; number++) {
             Path own = folderOf(folder, number);
             if (number > 0 && !(ClusterFile.exists(own) && Files.exists(own.resolve(ClusterFile.NODES_KEY)))) {
-                Files.createDirectories(own);
+                OwnerOnly.createDirectory(own);
                 copyKey(folderOf(folder, 0), own, LocalCluster.DEVELOPMENT_KEY);
                 copyKey(folderOf(folder, 0), own, ClusterFile.NODES_KEY);
             }

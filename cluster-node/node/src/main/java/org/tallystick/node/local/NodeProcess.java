@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.codecs.internal.InheritedCollector;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.RunningFile;
 
@@ -68,7 +69,7 @@ final class NodeProcess {
     /** The same with settings in its environment. Older builds ignore those that they do not know. */
     void start(List<String> command, Map<String, String> variables) {
         try {
-            Files.createDirectories(folder);
+            OwnerOnly.createDirectory(folder);
             Files.writeString(
                     pidFile,
                     Long.toString(launch(command, variables, settings.getParent(), log)

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import org.tallystick.codecs.internal.OwnerOnly;
 
 /** A file of lines that is put aside, as {@code name.1}, when it is long enough; of those only the newest are kept. */
 final class RotatingFile implements AutoCloseable {
@@ -41,7 +42,7 @@ final class RotatingFile implements AutoCloseable {
     }
 
     private void open() throws IOException {
-        out = Files.newOutputStream(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        out = Files.newOutputStream(OwnerOnly.claimFile(path), StandardOpenOption.APPEND);
         bytes = Files.size(path);
     }
 
@@ -52,6 +53,7 @@ final class RotatingFile implements AutoCloseable {
             }
         }
         Files.move(path, aside(1), StandardCopyOption.REPLACE_EXISTING);
+        OwnerOnly.keepGroupAccess(aside(1), OwnerOnly.claimFile(path));
     }
 
     private Path aside(int number) {

@@ -13,6 +13,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.codecs.internal.OwnerOnly;
 
 /** The folder of a node's data, held by one process at a time. */
 public final class DataFolder implements AutoCloseable {
@@ -45,7 +46,7 @@ public final class DataFolder implements AutoCloseable {
     /** Takes the folder, creating it where missing; an {@link IllegalStateException} where another node holds it. */
     public static DataFolder take(Path path) {
         try {
-            Files.createDirectories(path);
+            OwnerOnly.createDirectory(path);
             Path realPath = path.toRealPath();
             if (!HELD.add(realPath)) {
                 throw isRunning(path);

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +42,23 @@ class SharedMemoryTest {
             System.out.println(folder);
             System.in.read();
             memory.close();
+        }
+    }
+
+    @Test
+    void shouldKeepADriversFolderPrivateAndReportItsRemoval() throws Exception {
+        Path folder = Files.createDirectories(Path.of(SharedMemory.newFolder()));
+        Path cnc = Files.createFile(folder.resolve(CncFileDescriptor.CNC_FILE));
+        CompletableFuture<RuntimeException> removal = new CompletableFuture<>();
+        try (SharedMemory memory = SharedMemory.take(folder.toString())) {
+            memory.guard(removal::complete);
+            assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(folder)));
+            assertFalse(removal.isDone());
+
+            Files.delete(cnc);
+
+            String message = removal.get(60, TimeUnit.SECONDS).getMessage();
+            assertTrue(message.contains(folder + " was removed"), message);
         }
     }
 

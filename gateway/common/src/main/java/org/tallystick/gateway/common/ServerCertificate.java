@@ -27,6 +27,7 @@ import javax.net.ssl.SSLContext;
 import org.agrona.IoUtil;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.codecs.internal.OwnerOnly;
 
 /** The key and certificate in a PKCS #12 file, which may be replaced while the server runs. Thread-safe. */
 public final class ServerCertificate {
@@ -134,7 +135,7 @@ public final class ServerCertificate {
 
     /** A self-signed certificate for loopback. The first caller creates it, and all servers of the directory share it. */
     public static synchronized ServerCertificate development(Path folder) throws IOException {
-        Path store = Files.createDirectories(folder).resolve(DEVELOPMENT_STORE);
+        Path store = OwnerOnly.createDirectory(folder).resolve(DEVELOPMENT_STORE);
         try (FileChannel lock = FileChannel.open(
                 folder.resolve("development-tls.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             lock.lock();

@@ -14,7 +14,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +28,7 @@ import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.tallystick.client.market.ReaderState;
 import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.codecs.internal.OwnerOnly;
 
 /**
  * The folder of a feed process: its last two snapshots, and the history up to the newer one. A snapshot is written only
@@ -57,11 +57,7 @@ final class FeedFolder implements AutoCloseable {
         newer = folder.resolve(STATE);
         older = folder.resolve("state.before");
         start = folder.resolve("history").resolve("start");
-        if (!Files.isDirectory(folder)) {
-            // It has every participant's orders.
-            Files.setPosixFilePermissions(
-                    Files.createDirectories(folder), PosixFilePermissions.fromString("rwx------"));
-        }
+        OwnerOnly.claimDirectory(folder);
         lock = FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (!tryLock()) {
             lock.close();
@@ -141,7 +137,7 @@ final class FeedFolder implements AutoCloseable {
     void beginHistory(long firstSeq) {
         hasBegun = true;
         try {
-            Files.createDirectories(start.getParent());
+            OwnerOnly.createDirectory(start.getParent());
             NumberFile.write(start, firstSeq, new SecureRandom().nextLong());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + start + ": " + e.getMessage(), e);
@@ -202,7 +198,7 @@ final class FeedFolder implements AutoCloseable {
         AtomicFile next = null;
         try {
             next = AtomicFile.of(newer, AtomicFile.DRAFT);
-            try (OutputStream out = Files.newOutputStream(next.draft())) {
+            try (OutputStream out = Files.newOutputStream(OwnerOnly.claimFile(next.draft()))) {
                 state.accept(out);
             }
             return next;

@@ -2,13 +2,13 @@ package org.tallystick.gateway.feed;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.IoUtil;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReaderState;
+import org.tallystick.codecs.internal.OwnerOnly;
 
 /**
  * Fills the gaps that damage has left in a history. It reads the events from the first one, on a thread of its own,
@@ -54,7 +54,7 @@ final class HistoryRebuild implements AutoCloseable {
         IoUtil.delete(folder.toFile(), true);
         try {
             History rebuilt = new History(
-                    new FeedFolder.HistoryStart(Files.createDirectories(folder), 1, history.start.salt()),
+                    new FeedFolder.HistoryStart(OwnerOnly.createDirectory(folder), 1, history.start.salt()),
                     0,
                     History.SEGMENT_LENGTH,
                     (participantId, seq) -> gaps.containsKey(participantId)

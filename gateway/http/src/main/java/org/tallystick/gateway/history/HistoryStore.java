@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -45,6 +44,7 @@ import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReaderState;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.gateway.common.DiskSpace;
@@ -172,7 +172,7 @@ public final class HistoryStore implements AutoCloseable {
         if (claim == null) {
             Path path = folder.get();
             try {
-                claim(Files.createDirectories(path).toRealPath());
+                claim(OwnerOnly.claimDirectory(path).toRealPath());
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot keep the history in " + path + ": " + e, e);
             }

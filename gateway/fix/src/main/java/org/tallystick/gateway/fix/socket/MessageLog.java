@@ -7,12 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
+import org.tallystick.codecs.internal.OwnerOnly;
 import org.tallystick.gateway.common.Secrets;
 import org.tallystick.gateway.fix.message.FixBody;
 
@@ -55,11 +55,8 @@ public final class MessageLog implements AutoCloseable {
     }
 
     private void open() throws IOException {
-        Files.createDirectories(file.toAbsolutePath().getParent());
-        if (!Files.exists(file)) {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        }
-        written = Files.size(file);
+        OwnerOnly.createDirectory(file.toAbsolutePath().getParent());
+        written = Files.size(OwnerOnly.claimFile(file));
         out = Files.newOutputStream(file, StandardOpenOption.APPEND);
     }
 
