@@ -20,7 +20,7 @@ public final class PeerCopier implements RecordCopier {
         try (MemberArchives others = MemberArchives.ofPeers(node)) {
             List<NodeArchive> peers = others.answering();
             if (peers.stream().allMatch(peer -> peer.log() == null)) {
-                return "waits for a reseed: no member that has a log answers";
+                return "waits for a reseed: no member that has a log answers. If none has one, restore a backup";
             }
             copy(node, peers, say);
             return null;
