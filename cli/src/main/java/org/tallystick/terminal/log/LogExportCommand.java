@@ -429,11 +429,11 @@ public final class LogExportCommand extends TallyCommand {
             }
             try (ShardedStore whole = new ShardedStore(to)) {
                 Map<Integer, RowStore> stores = whole.openForReading();
-                if (sources.shardNumber() == null) {
-                    stores.keySet().stream()
-                            .filter(shard -> !shards.numbers().contains(shard))
-                            .forEach(shard -> warn(
-                                    "the store also has shard " + shard + ", which the shard file lacks: not checked"));
+                for (int shard : stores.keySet()) {
+                    if (sources.shardNumber() == null && !shards.numbers().contains(shard)) {
+                        throw new ExportException("the store also has shard " + shard + ", which the shard file lacks."
+                                + " Add it there, or check one shard at a time with --shard");
+                    }
                 }
                 return shards.inTurn(shard -> {
                     if (!stores.containsKey(shard)) {

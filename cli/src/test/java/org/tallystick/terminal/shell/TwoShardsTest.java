@@ -32,6 +32,7 @@ import org.tallystick.embedded.RemoteShards;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.testing.TestFiles;
 
 /** The terminal and a router at two shards, each a node in a process. The tests build on each other. */
 @Tag("process")
@@ -187,6 +188,11 @@ final class TwoShardsTest {
         String export = " --dir " + dir + " --to duckdb:" + dir.resolve("all.duckdb");
         Typed.alone("log export" + export).says("shard 0: ", "shard 1: ");
         Typed.alone("log export check" + export).says("shard 0:", "shard 1:");
+        Path half = dir.resolve("half.properties");
+        TestFiles.io(() -> Files.writeString(half, "shard.0.cluster=shard-0"));
+        String check = "log export check --shard-file " + half + " --to duckdb:" + dir.resolve("all.duckdb");
+        Typed.alone(check).fails(FAILED, "shard 1, which the shard file lacks");
+        Typed.alone(check + " --shard 0").says("clean");
     }
 
     @Test
