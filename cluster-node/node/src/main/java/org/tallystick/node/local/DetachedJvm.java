@@ -13,6 +13,9 @@ import java.util.Map;
  * @param log    the file to which its output is appended
  */
 public record DetachedJvm(Path folder, Path log) {
+    /** An export needs a private umask, because DuckDB creates its write-ahead log and spill files by itself. */
+    private static final List<String> EXPORT = List.of("log", "export");
+
     /**
      * Starts it, without the caller's {@code TALLY_} variables.
      *
@@ -28,6 +31,9 @@ public record DetachedJvm(Path folder, Path log) {
             String program, String heap, List<String> flags, List<String> arguments, Map<String, String> variables)
             throws IOException {
         List<String> command = new ArrayList<>(NodeCommandLine.detached());
+        if (arguments.size() > 1 && EXPORT.equals(arguments.subList(0, 2))) {
+            command.addAll(List.of("/bin/sh", "-c", "umask 077; exec \"$@\"", "sh"));
+        }
         command.addAll(NodeCommandLine.java(program, heap, flags, arguments));
         return NodeProcess.launch(command, variables, folder, log);
     }
