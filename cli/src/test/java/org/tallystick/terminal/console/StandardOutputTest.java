@@ -8,12 +8,14 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tallystick.terminal.Tally;
 
 /** The exit code of a command whose standard output cannot be written. */
 @Timeout(120)
+@Tag("process")
 final class StandardOutputTest {
     private static ProcessBuilder help() {
         return new ProcessBuilder(

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ final class NativeLibrariesTest {
     }
 
     @Test
+    @Tag("process")
     void shouldRecognizeADirectoryThatIsMountedNoexec() throws IOException, InterruptedException {
         assumeTrue(run("mount", "-t", "tmpfs", "-o", "noexec", "tmpfs", folder.toString()), "mounting needs root");
         try {
