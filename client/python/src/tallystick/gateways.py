@@ -209,7 +209,7 @@ class Gateways:
             raise
         if opened.getstatus() != 101:
             # An old websocket-client returns a redirect that it did not follow.
-            opened.shutdown()
+            opened.close(timeout=0)
             raise websocket.WebSocketException(f"redirect with status {opened.getstatus()}")
         self.takeovers.admits((opened.getheaders() or {}).get(HEADER.lower()))
         return opened
