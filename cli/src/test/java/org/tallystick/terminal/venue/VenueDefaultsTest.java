@@ -133,7 +133,8 @@ final class VenueDefaultsTest {
         tally("instrument reference XYZ 70").done();
         String buy = "{\"side\":\"buy\",\"type\":\"limit\",\"qty\":1,\"limit\":\"%s\"}";
         assertEquals(
-                "409 PRICE_COLLAR limit", alice.post(ORDERS, buy.formatted("7005")).error());
+                "409 PRICE_COLLAR limit",
+                alice.post(ORDERS, buy.formatted("7005")).error());
         alice.post(ORDERS, buy.formatted("70.05")).ok();
     }
 

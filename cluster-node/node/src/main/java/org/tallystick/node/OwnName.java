@@ -69,7 +69,9 @@ final class OwnName implements StartWait.Condition {
                 ? find(metrics.substring(0, metrics.lastIndexOf(':')), any -> {})
                 : null;
         hasMetricsAddress = noMetrics == null;
-        String noMember = find(config.self().host(), found -> address = found);
+        String noMember = find(config.self().host(), found -> {
+            address = found;
+        });
         return noMember == null ? noMetrics : noMember;
     }
 

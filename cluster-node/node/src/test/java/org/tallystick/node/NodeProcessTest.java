@@ -38,7 +38,7 @@ class NodeProcessTest {
         List<String> flags = new ArrayList<>(
                 List.of("-Xmx256m", "-Dtallystick.folder=" + folder.resolve("data"), "-Dtallystick.durability=memory"));
         flags.addAll(List.of(settings));
-        return TestJvm.of(flags, NodeMain.class)
+        return TestJvm.of(flags, KeylessNode.class)
                 .redirectError(folder.resolve("stderr").toFile())
                 .start();
     }

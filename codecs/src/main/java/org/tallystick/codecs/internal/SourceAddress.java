@@ -96,7 +96,7 @@ public final class SourceAddress {
                     && Objects.equals(interfaceOf(own), interfaceOf(routed));
             return isSecond ? own : routed;
         } catch (UncheckedIOException e) {
-            throw e.getCause();
+            throw new IOException(e.getCause().getMessage(), e);
         }
     }
 

@@ -132,11 +132,7 @@ public final class LocalCluster implements AutoCloseable {
         JvmFlags.checkClient();
         Path folder = config.folder();
         checkNotSharded(folder);
-        try {
-            OwnerOnly.claimDirectory(folder);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        claim(folder);
         return locking(folder, TIMEOUT, () -> {
             ClusterFile file =
                     ClusterFile.exists(folder) ? ClusterFile.read(folder).with(config) : ClusterFile.first(config);
@@ -339,6 +335,7 @@ public final class LocalCluster implements AutoCloseable {
         return locking(folder, TIMEOUT, () -> {
             ClusterFile file = ClusterFile.read(folder);
             checkNotLost();
+            claim(folder);
             List<Integer> started = new ArrayList<>();
             for (int id : ids) {
                 NodeProcess process = processes.get(checked(id));
@@ -560,6 +557,14 @@ public final class LocalCluster implements AutoCloseable {
             if (loss != null) {
                 throw new LocalClusterException(loss);
             }
+        }
+    }
+
+    private static void claim(Path folder) {
+        try {
+            OwnerOnly.claimDirectory(folder);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
