@@ -1,29 +1,22 @@
 package org.tallystick.node;
 
 import io.aeron.logbuffer.FrameDescriptor;
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.tallystick.codecs.internal.Spelling;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.consensus.ClockRule;
 import org.tallystick.node.consensus.Placement;
 import org.tallystick.node.driver.PinnedThreads;
-import org.tallystick.node.storage.Reseed;
 import org.tallystick.node.storage.StorageConfig;
 import org.tallystick.node.throttle.MessageRates;
 
@@ -36,22 +29,12 @@ public final class NodeSettings {
     /** Keys that stored settings may have, and that have no effect. */
     public static final Set<String> RETIRED = Set.of(SettingsNote.REQUIRE_KEYS, "whenEmpty");
 
-    private static final String PROPERTY_PREFIX = "tallystick.";
-    private static final Set<Key> PATHS = Set.of(Key.FOLDER, Key.NODE_KEY, Key.LOG);
-
     private static final long KIBI = 1L << 10;
 
-    private final Map<Key, String> values = new TreeMap<>();
-    private final Map<Key, String> sources = new TreeMap<>();
+    private final StatedSettings stated;
 
-    /** Null if there is none. */
-    private final Path file;
-
-    /** The keys that have two values in the file. */
-    private final List<String> repeated = new ArrayList<>();
-
-    private NodeSettings(Path file) {
-        this.file = file;
+    private NodeSettings(StatedSettings stated) {
+        this.stated = stated;
     }
 
     public enum Key {
@@ -250,7 +233,7 @@ public final class NodeSettings {
             return "TALLYSTICK_" + name();
         }
 
-        private static Key of(String text) {
+        static Key of(String text) {
             for (Key key : values()) {
                 if (key.text.equals(text)) {
                     return key;
@@ -266,13 +249,7 @@ public final class NodeSettings {
     }
 
     static NodeSettings from(Path file, Map<String, String> environment, Properties system) {
-        NodeSettings settings = new NodeSettings(file);
-        if (file != null) {
-            settings.readFile(system);
-        }
-        settings.readEnvironment(environment);
-        settings.readSystem(system);
-        settings.checkValues();
+        NodeSettings settings = new NodeSettings(new StatedSettings(file, environment, system));
         settings.isPrivateNetwork();
         settings.scrubRate();
         settings.maxBatchInterval();
@@ -283,7 +260,7 @@ public final class NodeSettings {
     }
 
     Map<Key, String> stated() {
-        return values;
+        return stated.values();
     }
 
     /** Zero for none. It belongs to the process, so it is no part of {@link NodeConfig}. */
@@ -307,7 +284,7 @@ public final class NodeSettings {
         int index = sites.size() == 1 ? 0 : intOf(Key.MEMBER_ID, 0, 0, NodeConfig.MAX_MEMBERS - 1);
         int members = of(Key.MEMBERS, List.<Member>of(), Member::parse).size();
         if (sites.size() > 1 && sites.size() < Math.max(members, index + 1)) {
-            throw new IllegalArgumentException(sources.get(Key.SITE) + ": site=" + values.get(Key.SITE)
+            throw new IllegalArgumentException(stated.sourceOf(Key.SITE) + ": site=" + stated().get(Key.SITE)
                     + " names no site for member " + sites.size() + ", expected one name, or one for each member");
         }
         return new Placement(sites.get(index), of(Key.PREFERRED_SITE, "", NodeSettings::siteName));
@@ -321,7 +298,7 @@ public final class NodeSettings {
     }
 
     private Duration durationOrOff(Key key, String least, String greatest) {
-        return "off".equals(values.get(key)) ? Duration.ZERO : durationOf(key, key.defaultValue, least, greatest);
+        return "off".equals(stated().get(key)) ? Duration.ZERO : durationOf(key, key.defaultValue, least, greatest);
     }
 
     Duration maxBatchInterval() {
@@ -336,101 +313,13 @@ public final class NodeSettings {
         return booleanOf(Key.PRIVATE_NETWORK);
     }
 
-    private void readFile(Properties system) {
-        byte[] bytes;
-        PropertyFile read;
-        try {
-            bytes = Files.readAllBytes(file);
-            read = PropertyFile.parse(bytes);
-        } catch (NoSuchFileException e) {
-            throw new IllegalArgumentException("there is no configuration file " + file, e);
-        } catch (IOException | IllegalArgumentException e) {
-            throw new IllegalArgumentException("cannot read " + file + ": " + e.getMessage(), e);
-        }
-        read.values().forEach((name, value) -> {
-            if (name.startsWith("aeron.")) {
-                PropertyFile.checkPlain(file.toString(), name, value);
-                system.putIfAbsent(name, value);
-            } else {
-                put(name, value, file.toString());
-            }
-        });
-        read.repeated().stream().filter(name -> !RETIRED.contains(name)).forEach(repeated::add);
-        for (Key key : PATHS) {
-            values.computeIfPresent(
-                    key,
-                    (any, path) -> StatedPath.createdEarlier(bytes, key.text).orElse(path));
-        }
-    }
-
-    private void checkValues() {
-        values.forEach((key, value) -> {
-            if (PATHS.contains(key)) {
-                StatedPath.mistakeIn(value).ifPresent(mistake -> {
-                    throw new IllegalArgumentException(
-                            sources.get(key) + ": " + key.text + "=" + value + ": " + mistake);
-                });
-            } else {
-                PropertyFile.checkPlain(sources.get(key), key.text, value);
-            }
-        });
-    }
-
-    /** An ambiguous file still opens the data that it has created, but starts no empty node. */
-    private void checkUnambiguous(Path folder) {
-        if (!repeated.isEmpty() && Reseed.isEmpty(folder)) {
-            throw new IllegalArgumentException(
-                    file + ": " + repeated.get(0) + " appears twice. Remove one of the lines");
-        }
-        Path here = Path.of("").toAbsolutePath();
-        if (!folder.isAbsolute()
-                && file != null
-                && file.toString().equals(sources.get(Key.FOLDER))
-                && !here.equals(file.toAbsolutePath().normalize().getParent())
-                && Reseed.isEmpty(folder)) {
-            throw new IllegalArgumentException(file + ": folder=" + folder + " is relative, and the working directory "
-                    + here + " has no data there. Write the full path");
-        }
-    }
-
-    private void readEnvironment(Map<String, String> environment) {
-        for (Key key : Key.values()) {
-            String value = environment.get(key.variable());
-            if (value != null) {
-                put(key.text, value, "variable " + key.variable());
-            }
-        }
-    }
-
-    private void readSystem(Properties system) {
-        for (String name : system.stringPropertyNames()) {
-            if (name.startsWith(PROPERTY_PREFIX)) {
-                put(name.substring(PROPERTY_PREFIX.length()), system.getProperty(name), "-D" + name);
-            }
-        }
-    }
-
-    private void put(String name, String value, String source) {
-        if (RETIRED.contains(name)) {
-            return;
-        }
-        Key key = Key.of(name);
-        if (key == null) {
-            List<String> known = Stream.of(Key.values()).map(each -> each.text).toList();
-            throw new IllegalArgumentException(source + ": there is no setting '" + name + "'"
-                    + Spelling.hint(name, known) + ", there are " + String.join(", ", known));
-        }
-        values.put(key, value.strip());
-        sources.put(key, source);
-    }
-
     /** With {@code admitsNames}, the node requires no keys. No setting asks for that. */
     NodeConfig config(boolean admitsNames) {
-        String folder = values.get(Key.FOLDER);
+        String folder = stated().get(Key.FOLDER);
         if (folder == null || folder.isEmpty()) {
             throw new IllegalArgumentException("'folder' is not set: where should the node keep its data?");
         }
-        checkUnambiguous(Path.of(folder));
+        stated.checkUnambiguous(Path.of(folder));
         NodeConfig.Buffers buffers = NodeConfig.Buffers.DEFAULT;
         NodeConfig.Snapshots snapshots = NodeConfig.Snapshots.DEFAULT;
         List<Member> members = of(Key.MEMBERS, List.of(), Member::parse);
@@ -481,7 +370,7 @@ public final class NodeSettings {
     private AccessConfig access(boolean admitsNames) {
         // A node without members binds no port. As with an embedded exchange, only its own user reaches its memory.
         boolean isEmbedded = Stream.of(Key.MEMBERS, Key.BOOTSTRAP_KEY)
-                .allMatch(key -> values.getOrDefault(key, "").isEmpty());
+                .allMatch(key -> stated().getOrDefault(key, "").isEmpty());
         return new AccessConfig(
                 !admitsNames && !isEmbedded,
                 of(
@@ -494,11 +383,11 @@ public final class NodeSettings {
                 new MessageRates(
                         intOf(Key.SHARED_MESSAGE_RATE, MessageRates.DEFAULT.shared(), 0, Integer.MAX_VALUE),
                         intOf(Key.MAX_MESSAGE_RATE, MessageRates.DEFAULT.max(), 0, Integer.MAX_VALUE),
-                        of(Key.SHARED_MESSAGE_RATE, MessageRates.DEFAULT.costly(), stated -> 0)));
+                        of(Key.SHARED_MESSAGE_RATE, MessageRates.DEFAULT.costly(), any -> 0)));
     }
 
     private <T> T of(Key key, T defaultValue, Function<String, T> parser) {
-        String value = values.get(key);
+        String value = stated().get(key);
         if (value == null || value.isEmpty()) {
             return defaultValue;
         }
@@ -506,7 +395,7 @@ public final class NodeSettings {
             return parser.apply(value);
         } catch (IllegalArgumentException | UncheckedIOException e) {
             throw new SettingException(
-                    sources.get(key) + ": " + key.text + "=" + value + ", expected " + key.unit
+                    stated.sourceOf(key) + ": " + key.text + "=" + value + ", expected " + key.unit
                             + (key.range.isEmpty() || key.unit.isEmpty() ? "" : ", ") + key.range,
                     e);
         }
