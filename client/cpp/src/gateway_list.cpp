@@ -24,7 +24,8 @@ Gateway parseGateway(const std::string& name) {
     const auto number = parseDecimal(port, 0).value_or(0);
     if (host.empty() || host.find_first_of(isBracketed ? " /[]" : " /[]:") != std::string::npos || number < 1 ||
         number > 65'535 || port != std::to_string(number)) {
-        throw std::invalid_argument("expected a gateway as HOST:PORT, with an IPv6 host in brackets, not '" + name + "'");
+        throw std::invalid_argument("expected a gateway as HOST:PORT, with an IPv6 host in brackets, not '" + name +
+                                    "'");
     }
     return {name, host, port, {}};
 }
