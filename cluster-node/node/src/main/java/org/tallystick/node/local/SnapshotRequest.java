@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import java.util.function.Supplier;
@@ -17,14 +18,12 @@ import java.util.function.Supplier;
 public record SnapshotRequest(Supplier<ClusterStatus> status, IntPredicate request, IntToLongFunction position) {
     /** Throws a {@link LocalClusterException} where there is no leader, or a node that runs does not take it. */
     public SnapshotTaken run(Duration timeout) {
-        ClusterStatus before = status.get();
-        int leader = before.leader()
+        int leader = status.get()
+                .leader()
                 .map(NodeStatus::id)
                 .orElseThrow(() -> new LocalClusterException("there is no leader to ask for a snapshot"));
         long beganNs = System.nanoTime();
-        if (!request.test(leader)) {
-            throw new LocalClusterException("node " + leader + " leads, and works on an earlier request");
-        }
+        ClusterStatus before = ask(leader, timeout);
         SortedMap<Integer, Long> taken = new TreeMap<>();
         if (!Waiting.until(timeout, () -> missing(before, taken).isEmpty() && !taken.isEmpty())) {
             List<Integer> missing = missing(before, taken);
@@ -36,6 +35,18 @@ public record SnapshotRequest(Supplier<ClusterStatus> status, IntPredicate reque
                 taken.get(taken.firstKey()),
                 Duration.ofNanos(System.nanoTime() - beganNs),
                 List.copyOf(taken.keySet()));
+    }
+
+    /** Waits while the leader takes another snapshot. Returns the status just before it accepted the request. */
+    private ClusterStatus ask(int leader, Duration timeout) {
+        AtomicReference<ClusterStatus> before = new AtomicReference<>();
+        if (!Waiting.until(timeout, () -> {
+            before.set(status.get());
+            return request.test(leader);
+        })) {
+            throw new LocalClusterException("node " + leader + " leads, and works on an earlier request");
+        }
+        return before.get();
     }
 
     /** Notes the positions of those who have it now, and answers who runs without it. */
