@@ -255,7 +255,7 @@ public final class GatewayCommand extends TallyCommand {
         try (Gateway gateway = listen()) {
             ClusterWait wait = new ClusterWait(stop::isDone, gateway::notReady, this::log);
             try (RemoteExchange exchange = isPatient ? wait.untilRouted(way::open) : way.open()) {
-                exchange.takeovers().keepIn(OwnerOnly.claimDirectory(server.folder(connection)), this::log);
+                exchange.takeovers().keepIn(server.folder(connection), this::log);
                 if (isPatient) {
                     wait.awaitLeader(exchange);
                 }
@@ -272,9 +272,9 @@ public final class GatewayCommand extends TallyCommand {
         try (Gateway gateway = listen();
                 RemoteShards shards = new ClusterWait(stop::isDone, gateway::notReady, this::log)
                         .untilRouted(connection::openShards)) {
-            OwnerOnly.claimDirectory(folder);
             sealers.checkShards(number -> number < shards.all().size());
             shards.all().forEach(shard -> backup.verify(shard.exchange(), this::log));
+            OwnerOnly.claimDirectory(folder);
             return serve(
                     gateway,
                     () -> gateway.start(
@@ -311,9 +311,10 @@ public final class GatewayCommand extends TallyCommand {
         return gateway;
     }
 
-    private int serveLive(Gateway gateway, RemoteExchange exchange) {
+    private int serveLive(Gateway gateway, RemoteExchange exchange) throws IOException {
         sealers.checkShards(number -> number == Math.max(0, exchange.shard()));
         backup.verify(exchange, this::log);
+        OwnerOnly.claimDirectory(server.folder(connection));
         if (connection.ensureGenesis(exchange)) {
             say("The exchange was empty, and has its genesis now. 'tally instrument add' gives it something to trade.");
         }
