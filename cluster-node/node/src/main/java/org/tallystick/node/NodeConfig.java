@@ -38,6 +38,9 @@ public record NodeConfig(
     public static final int MAX_MEMBERS = 9;
     public static final int MAX_CONNECTIONS = 10_000;
 
+    /** A media driver shows once a second that it is alive, and later while the node starts. */
+    private static final Duration LEAST_STALL_TIMEOUT = Duration.ofSeconds(5);
+
     /** Checks what can be checked without looking at the machine. */
     public NodeConfig {
         Objects.requireNonNull(folder, "folder");
@@ -61,6 +64,7 @@ public record NodeConfig(
             throw new IllegalArgumentException("stallTimeout of " + stallTimeout.toMillis()
                     + " ms must be above 1 s: the media driver checks its clients once a second");
         }
+        stallTimeout = stallTimeout.compareTo(LEAST_STALL_TIMEOUT) < 0 ? LEAST_STALL_TIMEOUT : stallTimeout;
     }
 
     /** A node with the builder's defaults for disk space and keys. */

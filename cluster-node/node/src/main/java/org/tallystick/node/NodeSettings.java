@@ -104,7 +104,7 @@ public final class NodeSettings {
                 "duration",
                 "60s",
                 "heartbeatTimeout to 1h, above 1s",
-                "time after which a stalled part of the node, or client of its media driver, counts as dead"),
+                "time after which a stalled part of the node, or client of its media driver, is dead; less than 5s counts as 5s"),
         MAX_CONNECTIONS(
                 "maxConnections",
                 "number",
@@ -145,7 +145,7 @@ public final class NodeSettings {
                 "sharedMemory",
                 "bytes",
                 "0",
-                "0 for the size of its file system",
+                "0 for the size of its file system, or at least what the node names",
                 "most shared memory that the node takes; it rejects connections that do not fit"),
         REPORT_BACKLOG(
                 "reportBacklog",

@@ -232,6 +232,12 @@ class NodeSettingsTest {
     }
 
     @Test
+    void shouldAllowForSeveralHeartbeatsOfTheDriverBeforeAStall() throws IOException {
+        assertEquals(
+                Duration.ofSeconds(5), read("folder=/data\nstallTimeout=1001ms").stallTimeout());
+    }
+
+    @Test
     void shouldRefuseALimitThatLeavesNoConnectionForAClient() {
         assertRefused("folder=/data\nmembers=localhost:20000\nmaxConnections=1", "maxConnections=1, expected");
     }
