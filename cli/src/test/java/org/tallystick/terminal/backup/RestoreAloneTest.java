@@ -57,7 +57,7 @@ final class RestoreAloneTest {
         String key = Files.readString(dir.resolve("c/seal/public-key")).strip();
         tally("log verify --quick --dir @/b").says(key + " (the seal's own", "1 of 1 checkpoints match, events 1 to");
         tally("log verify --quick --dir @/b --public-key @/c/seal/public-key").says(key + " (yours)");
-        tally("seal run --dir @/b --seal @/again").done();
+        tally("seal run --dir @/c/node-0 --seal @/again").done();
         tally("backup create --cluster @/c --seal @/again --to @/forged").done();
         Typed forged = tally("log verify --quick --dir @/forged --public-key @/c/seal/public-key");
         assertTrue(forged.fails(1).toString().contains("(seal-key-changed)"), forged::toString);

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.codecs.internal.InheritedCollector;
 
 /** The launcher and its class-data archive, in an installation whose program does nothing else. */
 @Timeout(300)
@@ -57,18 +58,21 @@ final class ClassArchiveTest {
         library = Files.createDirectories(root.resolve("lib")).resolve("library.jar");
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        writeJar(library, manifest, ClassArchive.class);
+        writeJar(library, manifest, ClassArchive.class, InheritedCollector.class);
         manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, Program.class.getName());
         manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, "lib/library.jar");
         writeJar(root.resolve("tally.jar"), manifest, Program.class);
     }
 
-    private static void writeJar(Path file, Manifest manifest, Class<?> type) throws IOException {
-        String name = type.getName().replace('.', '/') + ".class";
-        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(file), manifest);
-                InputStream in = type.getResourceAsStream("/" + name)) {
-            out.putNextEntry(new JarEntry(name));
-            in.transferTo(out);
+    private static void writeJar(Path file, Manifest manifest, Class<?>... types) throws IOException {
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(file), manifest)) {
+            for (Class<?> type : types) {
+                String name = type.getName().replace('.', '/') + ".class";
+                try (InputStream in = type.getResourceAsStream("/" + name)) {
+                    out.putNextEntry(new JarEntry(name));
+                    in.transferTo(out);
+                }
+            }
         }
         Files.setLastModifiedTime(file, FileTime.fromMillis(0));
     }
