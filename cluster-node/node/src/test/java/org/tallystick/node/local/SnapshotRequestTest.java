@@ -24,7 +24,7 @@ final class SnapshotRequestTest {
                 new NodeStatus(0, 1, State.UP, Role.LEADER, 0, 0, 0, 0, 0, taken, Market.NONE, 0, Duration.ZERO)));
     }
 
-    private boolean requestUnlessBusy(int leader) {
+    private boolean requestUnlessBusy() {
         boolean isIdle = looksUntilTaken < 0;
         if (isIdle) {
             looksUntilTaken = 3;
@@ -36,7 +36,7 @@ final class SnapshotRequestTest {
     void shouldWaitForTheScheduledSnapshotAndReportItsOwn() {
         looksUntilTaken = 3;
 
-        SnapshotTaken own = new SnapshotRequest(this::status, this::requestUnlessBusy, id -> 100 * taken)
+        SnapshotTaken own = new SnapshotRequest(this::status, leader -> requestUnlessBusy(), id -> 100 * taken)
                 .run(Duration.ofSeconds(30));
 
         assertEquals(200, own.logPosition());
