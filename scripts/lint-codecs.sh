@@ -1,25 +1,27 @@
 #!/usr/bin/env bash
 # Generates codecs in target/sbe with the manual's commands, and type-checks the C, C#, Go and Rust codecs and the Go client.
+# It also tests that Go's flyweights pad text.
 # Maven compiles the Java codecs, and lint-cpp.sh the C++ codecs.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 go_client=gateway/binary/src/test/go
+go_tests=gateway/binary/src/test/go-flyweights
 commands=$(sed -n '/^mvn .*sbe-all/,/^```/p' docs/reference/protocol.md | sed '$d')
 
 inputs=$({
-    echo "$commands" && cat scripts/lint-codecs.sh codecs/src/main/resources/sbe/*.xml "$go_client"/* &&
+    echo "$commands" && cat scripts/lint-codecs.sh codecs/src/main/resources/sbe/*.xml "$go_client"/* "$go_tests"/* &&
         cc --version && mcs --version && go version && rustc --version
 } | sha256sum)
 passed=${XDG_CACHE_HOME:-$HOME/.cache}/tallystick-codecs/${inputs%% *}
 [[ ! -f $passed ]] || { echo "these schemas have compiled before, with the same compilers" && exit; }
 
-if gofmt -l "$go_client" | grep .; then exit 1; fi
+if gofmt -l "$go_client" "$go_tests" | grep .; then exit 1; fi
 rm -rf target/sbe
 # A JVM that lives for two seconds gains nothing from the optimizing compiler.
 bash -ec "java() { command java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC \"\$@\"; }; $commands" 2>&1 | sed '/name is not valid for C.*: operator$/d'
 cp "$go_client"/* target/sbe/go
-cp "$go_client/go.mod" target/sbe/go-flyweights
+cp "$go_client/go.mod" "$go_tests"/* target/sbe/go-flyweights
 cd target/sbe
 
 printf '#include "%s"\n' c/*/*.h | cc -std=c11 -Wall -Wextra -Werror -fsyntax-only -x c -
@@ -66,7 +68,7 @@ mcs -langversion:latest -warn:0 -target:library -out:csharp/Codecs.dll -recurse:
 export GOGC=400
 # The client imports every package of structs. Go compiles only imported packages, and type-checks the others.
 (cd go && go vet -gcflags='client/...=-N -l -dwarf=false' .)
-(cd go-flyweights && go vet -bools ./...)
+(cd go-flyweights && go vet -gcflags='client/...=-N -l -dwarf=false' -bools ./... && go test -vet=off -gcflags='client/...=-N -l -dwarf=false' .)
 
 for crate in rust/*; do
     rustc --edition 2021 --crate-type lib --cap-lints allow --emit metadata --out-dir "$crate" "$crate/src/lib.rs"
