@@ -16,6 +16,9 @@ final class Countdown {
     /** The event from which it counts; 0 before the first. */
     private long countSeq;
 
+    /** The next report number that this event states. */
+    private long counted;
+
     /** The number of the report that it has passed last. */
     private long number;
 
@@ -53,6 +56,9 @@ final class Countdown {
      */
     record Entry(Kind kind, int ordinal, long place, long clientSeq, long nextReportSeq, boolean isCounted) {}
 
+    /** Report numbers that include reports whose numbers are uncertain. {@code from} is 0 if the range's start is unknown. */
+    record Doubt(long from, long certainFrom) {}
+
     /** The reader knows that the commands up to a number lie at or before a log position; 0 if it knows nothing. */
     Countdown(long knownLogPosition, long knownClientSeq) {
         this.knownLogPosition = knownLogPosition;
@@ -62,6 +68,7 @@ final class Countdown {
     Countdown copy() {
         Countdown copy = new Countdown(knownLogPosition, knownClientSeq);
         copy.countSeq = countSeq;
+        copy.counted = counted;
         copy.number = number;
         copy.certainFrom = certainFrom;
         copy.answeredFrom = answeredFrom;
@@ -73,9 +80,9 @@ final class Countdown {
     /**
      * Passes the entry before the last one, and returns the number of its report, or 0.
      *
-     * @param doubts gets, by its event, each count that does not reach the one before it: the first number that is certain
+     * @param doubts gets, by its event, the doubt of each count that does not reach the one before it
      */
-    long pass(Entry entry, Map<Long, Long> doubts) {
+    long pass(Entry entry, Map<Long, Doubt> doubts) {
         if (entry.kind == Kind.COUNT) {
             restart(entry, doubts);
             return 0;
@@ -100,15 +107,16 @@ final class Countdown {
         return isSide ? 0 : number;
     }
 
-    private void restart(Entry count, Map<Long, Long> doubts) {
+    private void restart(Entry count, Map<Long, Doubt> doubts) {
         if (countSeq != 0 && number < count.nextReportSeq) {
             // It has taken a report for the session's that was not.
-            doubts.put(countSeq, Long.MAX_VALUE);
+            doubts.put(countSeq, new Doubt(count.nextReportSeq, counted));
         } else if (countSeq != 0 && number > count.nextReportSeq) {
-            doubt(doubts);
+            doubt(count.nextReportSeq, doubts);
         }
         countSeq = count.place;
-        number = count.nextReportSeq;
+        counted = count.nextReportSeq;
+        number = counted;
         certainFrom = number;
         answeredFrom = count.clientSeq;
         isLost = false;
@@ -133,9 +141,9 @@ final class Countdown {
     }
 
     /** Notes what has stayed uncertain of the present count. */
-    void doubt(Map<Long, Long> doubts) {
+    void doubt(long from, Map<Long, Doubt> doubts) {
         if (certainFrom > number) {
-            doubts.put(countSeq, certainFrom);
+            doubts.put(countSeq, new Doubt(from, certainFrom));
         }
     }
 

@@ -260,11 +260,10 @@ final class ReaderSession implements Runnable, Recipient {
             reject(RejectReason.BAD_SEQUENCE);
             return;
         }
-        long firstReportSeq = search.seek(sink);
-        if (firstReportSeq > wanted.fromReportSeq()) {
-            send(ReaderFrame.GONE, bytesOf(firstReportSeq));
+        long afterGap = search.answer(sink);
+        if (afterGap > 0) {
+            send(ReaderFrame.GONE, bytesOf(afterGap));
         } else {
-            search.read(sink);
             send(ReaderFrame.END, NOTHING);
         }
     }

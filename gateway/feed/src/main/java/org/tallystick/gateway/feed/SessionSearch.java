@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.tallystick.codecs.types.AlertStatus;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.gateway.common.QuoteSides;
+import org.tallystick.gateway.feed.Countdown.Doubt;
 import org.tallystick.gateway.feed.Countdown.Entry;
 import org.tallystick.gateway.feed.Countdown.Kind;
 
@@ -36,7 +38,7 @@ final class SessionSearch {
     private final long from;
     private final long to;
     private final Countdown countdown;
-    private final Map<Long, Long> doubts = new HashMap<>();
+    private final Map<Long, Doubt> doubts = new HashMap<>();
 
     /** The segments that may have wanted reports, the oldest first. */
     private final Deque<Part> parts = new ArrayDeque<>();
@@ -65,10 +67,27 @@ final class SessionSearch {
     }
 
     /**
-     * Counts back, and returns the first number that the history can supply. The sink is notified that the search
-     * continues.
+     * Gives the wanted reports, up to the first that the history lacks or cannot number. Such a gap may hide fills.
+     *
+     * @return the report number after that gap, or 0 if there is no gap
      */
-    long seek(HistorySearch.Sink sink) throws IOException {
+    long answer(HistorySearch.Sink sink) throws IOException {
+        seek(sink);
+        if (!countdown.hasSettled(from) && countdown.certainFrom() > from) {
+            return countdown.certainFrom();
+        }
+        Doubt first = doubts.values().stream()
+                .filter(doubt -> doubt.from() < to && doubt.certainFrom() > Math.max(from, doubt.from()))
+                .min(Comparator.comparingLong(Doubt::from))
+                .orElse(new Doubt(to, 0));
+        if (first.from() > from) {
+            read(first.from(), sink);
+        }
+        return first.certainFrom();
+    }
+
+    /** Counts back to the first wanted report. The sink is notified that the search continues. */
+    private void seek(HistorySearch.Sink sink) throws IOException {
         List<Segment> segments = history.segments();
         for (int i = segments.size() - 1; i >= 0 && !countdown.hasSettled(from); i--) {
             Countdown atEnd = countdown.copy();
@@ -82,19 +101,17 @@ final class SessionSearch {
             }
             sink.accept(new byte[0]);
         }
-        countdown.doubt(doubts);
-        return countdown.hasSettled(from) ? from : countdown.certainFrom();
+        countdown.doubt(0, doubts);
     }
 
     private boolean isWanted(long reportSeq) {
         return reportSeq >= from && reportSeq < to;
     }
 
-    /** Gives the wanted reports whose numbers are certain. */
-    void read(HistorySearch.Sink sink) throws IOException {
+    private void read(long below, HistorySearch.Sink sink) throws IOException {
         ByteArrayOutputStream batch = new ByteArrayOutputStream();
         for (Part part : parts) {
-            LongArrayList left = numbersOf(part);
+            LongArrayList left = numbersOf(part, below);
             history.scan(part.segment, (found, ordinal) -> {
                 if (!left.isEmpty() && left.getLong(left.size() - 1) == ordinal) {
                     left.removeAt(left.size() - 1);
@@ -111,13 +128,14 @@ final class SessionSearch {
     }
 
     /** The number and the ordinal of each report to give, the newest first. */
-    private LongArrayList numbersOf(Part part) throws IOException {
+    private LongArrayList numbersOf(Part part, long below) throws IOException {
         LongArrayList numbers = new LongArrayList();
         List<Entry> entries = entriesOf(part.segment);
-        Map<Long, Long> known = new HashMap<>();
+        Map<Long, Doubt> known = new HashMap<>();
         for (int at = entries.size() - 1; at >= 0; at--) {
             long reportSeq = part.atEnd.pass(entries.get(at), known);
-            if (isWanted(reportSeq) && reportSeq >= doubts.getOrDefault(part.atEnd.countSeq(), 0L)) {
+            Doubt doubt = doubts.get(part.atEnd.countSeq());
+            if (reportSeq >= from && reportSeq < below && (doubt == null || reportSeq >= doubt.certainFrom())) {
                 numbers.addLong(reportSeq);
                 numbers.addLong(entries.get(at).ordinal());
             }

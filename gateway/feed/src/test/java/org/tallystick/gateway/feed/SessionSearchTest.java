@@ -13,7 +13,9 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -219,7 +221,24 @@ class SessionSearchTest {
         assertTrue(feed.connect(venue.exchange.eventStreamConfig()).pollUntil(() -> feed.seq() >= seq, Venue.TIMEOUT));
     }
 
-    private NavigableMap<Long, String> search(Desk desk, long from, long to, boolean knowsLast) throws IOException {
+    /** The reports of a range, and the numbers for which the history has said that it cannot answer. */
+    private record Answer(NavigableMap<Long, String> found, Set<Long> gone) {}
+
+    /** Asks again after each gap, as the clients do. */
+    private Answer search(Desk desk, long from, long to, boolean knowsLast) throws IOException {
+        Answer answer = new Answer(new TreeMap<>(), new TreeSet<>());
+        for (long next = from; next > 0 && next < to; ) {
+            long afterGap = ask(desk, next, to, knowsLast && next == from, answer.found);
+            assertTrue(afterGap == 0 || afterGap > next);
+            long gapFrom = answer.found.isEmpty() ? next : Math.max(next, answer.found.lastKey() + 1);
+            LongStream.range(gapFrom, Math.min(afterGap, to)).forEach(answer.gone::add);
+            next = afterGap;
+        }
+        return answer;
+    }
+
+    private long ask(Desk desk, long from, long to, boolean knowsLast, NavigableMap<Long, String> found)
+            throws IOException {
         UnsafeBuffer bytes = new UnsafeBuffer(new byte[ReportsRequestEncoder.BLOCK_LENGTH]);
         ReportsRequestEncoder request = new ReportsRequestEncoder().wrap(bytes, 0);
         request.sessionId(desk.session.sessionId()).fromReportSeq(from).toReportSeq(to);
@@ -230,10 +249,8 @@ class SessionSearchTest {
         SessionSearch search = new SessionSearch(
                 history.search(ALICE), new ReportsRequestDecoder().wrap(bytes, 0, bytes.capacity(), 0));
         assertTrue(search.isCounted());
-        assertEquals(from, search.seek(nothing -> {}));
-        NavigableMap<Long, String> found = new TreeMap<>();
         Records record = new Records();
-        search.read(batch -> {
+        return search.answer(batch -> {
             for (int at = 0; at < batch.length; at += record.length()) {
                 long reportSeq =
                         record.wrap(new UnsafeBuffer(batch), at).reportHeader().reportSeq();
@@ -243,7 +260,6 @@ class SessionSearchTest {
                         textOf(new UnsafeBuffer(batch, at + Records.MESSAGE, record.length() - Records.MESSAGE)));
             }
         });
-        return found;
     }
 
     private static void assertPartOf(Map<Long, String> kept, Map<Long, String> found) {
@@ -282,10 +298,14 @@ class SessionSearchTest {
             for (int trial = 0; trial < 60; trial++) {
                 long from = trial == 0 ? 1 : 1 + random.nextLong(end - 1);
                 long to = trial == 0 ? end : from + 1 + random.nextLong(end - from);
-                Map<Long, String> found = search(desk, from, to, random.nextBoolean());
-                assertPartOf(desk.kept, found);
+                Answer answer = search(desk, from, to, random.nextBoolean());
+                assertPartOf(desk.kept, answer.found);
+                Set<Long> unnamed = new TreeSet<>(desk.kept.subMap(from, to).keySet());
+                unnamed.removeAll(answer.found.keySet());
+                unnamed.removeAll(answer.gone);
+                assertEquals(Set.of(), unnamed, "skipped in silence");
                 if (firstRules == 5) {
-                    assertEquals(desk.kept.subMap(from, to).keySet(), found.keySet());
+                    assertEquals(Set.of(), answer.gone);
                 }
             }
         }
@@ -309,8 +329,13 @@ class SessionSearchTest {
         readHistory();
 
         assertEquals("ListEnd", seller.all.get(3L).name);
-        assertEquals(Set.of(5L), search(seller, 1, 6, false).keySet(), "it was away");
-        assertEquals(Set.of(4L, 5L), search(seller, 4, 6, true).keySet(), "it has seen the list");
-        assertEquals(buyer.kept, search(buyer, 1, buyer.all.lastKey(), false), "it has sent only orders");
+        Answer afterAbsence = search(seller, 1, 6, false);
+        assertEquals(Set.of(5L), afterAbsence.found.keySet(), "it was away");
+        assertEquals(Set.of(1L, 2L, 3L, 4L), afterAbsence.gone);
+        assertEquals(Set.of(4L, 5L), search(seller, 4, 6, true).found.keySet(), "it has seen the list");
+        assertEquals(
+                new Answer(buyer.kept, Set.of()),
+                search(buyer, 1, buyer.all.lastKey(), false),
+                "it has sent only orders");
     }
 }
