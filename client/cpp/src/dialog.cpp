@@ -453,6 +453,11 @@ bool Dialog::recover() {
         onLostBelow(step.seq, areReportsCounted_ ? step.coveredFrom : step.seq);
     } else if (step.kind == Kind::ATTACH && isAttached() && countedSeq_ < step.seq) {
         attach();
+    } else if (step.kind == Kind::UNANSWERED && isCatchingUp_) {
+        end({Ending::Cause::REJECTED,
+             "the session has missed reports that only a feed process keeps, and none answers. Start again with the "
+             "same point once one runs; or reconcile orders and positions, then start without the point",
+             RejectReason::HISTORY_LOST});
     } else if (step.kind == Kind::END) {
         // The response to Sequence shows what was not held.
         isDue_ = true;
@@ -474,7 +479,7 @@ void Dialog::onEvictedBelow(Seq oldest) {
 }
 
 void Dialog::onLostBelow(Seq seq, Seq coveredFrom) {
-    if (restart_.isComparing() && !survives(restart_.forgoComparison(wantedReport() >= coveredFrom))) {
+    if (restart_.isComparing() && !survives(restart_.forgoComparison())) {
         return;
     }
     const Seq from = std::exchange(point_.nextReportSeq, seq);

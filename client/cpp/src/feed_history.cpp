@@ -39,7 +39,7 @@ Seq FeedHistory::poll(const Gap& gap) {
         onFailure(gap);
     }
     if (search_.floor >= gap.to) {
-        return gap.to;
+        return std::exchange(search_.isUnanswered, false) ? UNANSWERED : gap.to;
     }
     return std::exchange(isUncounted_, false) ? UNCOUNTED : NOT_YET;
 }
@@ -63,6 +63,7 @@ bool FeedHistory::receive(const Gap& gap) {
     search_.polledAt = now;
     if (search_.waited > timeout_) {
         disconnect();
+        search_.isUnanswered = search_.leastGone == 0;
         skipToShortHistory(gap);
         return false;
     }
@@ -91,6 +92,7 @@ bool FeedHistory::readLink(const Gap& gap) {
     } else if (event == GatewayLink::Event::MESSAGE && link_.message().is<relay::ViewData>()) {
         stream_.append(viewContent(link_.message()));
     } else if (event == GatewayLink::Event::LOST || event == GatewayLink::Event::REFUSED) {
+        search_.isWithoutFeed |= link_.failure().reason == RejectReason::HISTORY_LOST;
         onFailure(gap);
     }
     return event != GatewayLink::Event::NONE;
@@ -123,7 +125,8 @@ void FeedHistory::onFailure(const Gap& gap) {
     if (++search_.attempts % (link_.gateways().turns() * feedCount_) != 0) {
         return;
     }
-    if (!std::exchange(search_.isAnyBehind, false) && (search_.leastGone != 0 || !search_.hasBeenAnswered)) {
+    const bool isGone = search_.leastGone != 0 || (search_.isWithoutFeed && !search_.hasBeenAnswered);
+    if (!std::exchange(search_.isAnyBehind, false) && isGone) {
         skipToShortHistory(gap);
     } else {
         search_.attemptAt = link_.now() + ROUND_PAUSE;

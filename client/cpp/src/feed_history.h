@@ -31,6 +31,9 @@ private:
         std::size_t attempts = 0;
         bool isAnyBehind = false;
         bool hasBeenAnswered = false;
+        /// A gateway has said that the exchange runs without a feed process.
+        bool isWithoutFeed = false;
+        bool isUnanswered = false;
         Nanos waited{};
         Nanos polledAt{};
         Nanos attemptAt{};

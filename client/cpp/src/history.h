@@ -19,6 +19,8 @@ public:
     static constexpr Seq NOT_YET = 0;
     /// A feed process has no event that counts the reports up to the gap's end. An attachment makes one.
     static constexpr Seq UNCOUNTED = -1;
+    /// The next poll gives up the rest of the gap, although no history has said that it lacks those reports.
+    static constexpr Seq UNANSWERED = -2;
 
     virtual ~History() = default;
 

@@ -53,6 +53,9 @@ Recovery::Step Recovery::readGap(const Gap& gap) {
     if (found > gap.from) {
         return {Step::Kind::LOSE, found, std::nullopt, history_->coveredFrom()};
     }
+    if (found == History::UNANSWERED) {
+        return {Step::Kind::UNANSWERED};
+    }
     return {found == History::UNCOUNTED ? Step::Kind::ATTACH : Step::Kind::WAIT, gap.to};
 }
 

@@ -12,7 +12,7 @@ class Recovery {
 public:
     /// What the session layer must do next.
     struct Step {
-        enum class Kind { WAIT, CONTINUE, DELIVER, LOSE, ATTACH, END };
+        enum class Kind { WAIT, CONTINUE, DELIVER, LOSE, ATTACH, UNANSWERED, END };
 
         Kind kind;
         /// The end of what is lost, or of what an attachment must count.

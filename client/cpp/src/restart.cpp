@@ -83,8 +83,8 @@ std::optional<Ending> Restart::compare(std::int64_t logPosition, std::int64_t ti
     return std::nullopt;
 }
 
-std::optional<Ending> Restart::forgoComparison(bool isSkipped) {
-    if (isRestored() && !isSkipped) {
+std::optional<Ending> Restart::forgoComparison() {
+    if (isRestored()) {
         return lostInRestore("no history has report " + std::to_string(point_->nextReportSeq - 1) + " to compare");
     }
     confirm();

@@ -22,8 +22,8 @@ public:
     /// The session is first established, and the listener's next report has this number.
     void begin(Seq nextReportSeq);
     std::optional<Ending> compare(std::int64_t logPosition, std::int64_t timeNs);
-    /// The report to compare is lost. `isSkipped`: a history that covers its number has no such kind of report.
-    std::optional<Ending> forgoComparison(bool isSkipped);
+    /// The report to compare is lost. After a restore, its number may since have gone to another report.
+    std::optional<Ending> forgoComparison();
     /// Position and time are 0 after a lost report.
     void advance(Seq nextReportSeq, std::int64_t logPosition, std::int64_t timeNs);
 

@@ -97,6 +97,18 @@ TEST(shouldGiveUpAnOldOrderButNotTheCancelBehindIt) {
     check(desk.told.givenUp == std::vector<Seq>{1} && desk.exchange.applied == std::vector<Seq>{2});
 }
 
+TEST(shouldResendAnOrderForThirtySecondsByDefault) {
+    Desk desk;
+    desk.settle();
+    check(static_cast<bool>(desk.order()));
+    desk.exchange.time += std::chrono::seconds(2);
+    check(static_cast<bool>(desk.order()));
+    desk.exchange.time += std::chrono::seconds(29);
+    desk.reconnect();
+    desk.settle();
+    check(desk.told.givenUp == std::vector<Seq>{1} && desk.exchange.applied == std::vector<Seq>{2});
+}
+
 TEST(shouldSkipWhatTheRulesLack) {
     Desk desk;
     desk.exchange.unsupportedTemplate = 34;

@@ -75,4 +75,24 @@ TEST(liveRecovery) {
     }
 }
 
+// The first reports of the session "desk" have left the ring, and the gateway's feed process is down.
+TEST(liveRestartWithoutAnAnswer) {
+    SessionConfig config = liveConfig("desk");
+    {
+        Seller first(config);
+        first.await([&] { return first.session.isEstablished(); });
+        config.restartFrom = first.session.restartPoint();
+    }
+    config.restartFrom.value().nextReportSeq = 1;
+    config.recoveryTimeout = std::chrono::milliseconds(500);
+    Seller second(config);
+    until([&] {
+        second.session.poll();
+        return second.session.ending() != nullptr || second.session.isEstablished();
+    });
+    const Ending* ending = second.session.ending();
+    check(ending != nullptr && ending->reason == RejectReason::HISTORY_LOST);
+    check(second.lost == 0 && second.session.restartPoint().value().nextReportSeq == 1);
+}
+
 }  // namespace tallystick::test

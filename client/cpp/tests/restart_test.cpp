@@ -143,8 +143,8 @@ TEST(shouldRestartAfterARestoreOnlyIfTheBackupHadAllThatWasSeen) {
     check(Crash(0).restored().catchesUp());
     check(Crash().restored().evicted(1).catchesUp(2, 2));
     check(Crash().restored().evicted(4).isRejectedAs(LOST));
-    check(Crash(5).restored().evicted(1).catchesUp(1, 1));
-    check(Crash(5).restored().evicted(1).with([](Crash& it) { it.exchange.ackVersion = 3; }).isRejectedAs(LOST));
+    // No history has report 5, so it may be another run's.
+    check(Crash(5).restored().evicted(1).isRejectedAs(LOST));
 }
 
 TEST(shouldTellLossesThatMayHideFillsFromSkippedNumbers) {

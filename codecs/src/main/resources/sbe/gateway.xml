@@ -67,7 +67,7 @@
     <sbe:message name="Heartbeat" id="6" description="Both sides: after a second without another message"/>
     <sbe:message name="Goodbye" id="7" description="Both sides: the last message of a connection">
         <field name="reason" id="1" type="GoodbyeReason"/>
-        <field name="rejectReason" id="2" type="RejectReason" description="NONE, except with LOGON_REJECTED and CONNECTION_CUT"/>
+        <field name="rejectReason" id="2" type="RejectReason" description="NONE, except with LOGON_REJECTED and CONNECTION_CUT. HISTORY_LOST with UNAVAILABLE: the exchange has no feed process"/>
         <field name="retry" id="3" type="uint8" description="1: connect again, preferably to another gateway. 0: the same attempt would fail again"/>
         <data name="text" id="4" type="Octets" description="ASCII, for people"/>
     </sbe:message>

@@ -60,7 +60,8 @@ final class PlainEntry implements SessionListener {
         feed = market.present();
         accountId = market.account(participant).id();
         connection = market.exchange().connect(participant, new ConnectionListener() {});
-        session = connection.openSession(SessionConfig.of(participant, LocalGateway.SESSION), this);
+        session = connection.openSession(
+                SessionConfig.of(participant, LocalGateway.SESSION).maxAge(SessionConfig.UNLIMITED), this);
         connection.awaitEstablished(session);
         // This leaves the clock to the flow.
         session.transactTimeNs(0);

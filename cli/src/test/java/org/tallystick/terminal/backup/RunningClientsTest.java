@@ -87,6 +87,16 @@ final class RunningClientsTest {
             };
             Trader.connect(exchange, desk.restartFrom(inBackup), listener).close();
             assertEquals(List.of(11_00L), fills);
+            // Lists now push the lost point's last report out of the ring, and no history has a list.
+            try (Trader later = Trader.connect(exchange, desk)) {
+                for (int i = 0; i < 400; i++) {
+                    later.refresh().join();
+                }
+            }
+            assertEquals(
+                    RestartException.Reason.LOST_IN_RESTORE,
+                    assertThrows(RestartException.class, () -> Trader.connect(exchange, desk.restartFrom(lost)))
+                            .reason());
             run("log verify --dir @/c/node-0 --dir @/b");
         }
     }

@@ -1,5 +1,6 @@
 package org.tallystick.terminal.web;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -94,6 +95,18 @@ class AbsentClientTest {
             firm.seller.read(MISSED);
             long inRing = SellersVenue.RING_BYTES / PLAIN_REPORT_BYTES;
             assertEquals(inRing + " fills, 0 cancels, " + (MISSED - inRing) + " lost", firm.seller.toString());
+        });
+    }
+
+    @Test
+    void shouldEndARestartInCppWhileTheFeedProcessIsDown() {
+        venue.define(venue.withStoppedFeed, Client.CPP);
+        venue.rest(MISSED, CancelOnDisconnect.NEVER);
+
+        venue.forAll(firm -> {
+            firm.seller.close();
+            assertDoesNotThrow(() -> CppPrograms.finish(
+                    CppPrograms.start(firm.cppVariables(), CppPrograms.TESTS, "liveRestartWithoutAnAnswer"), 0));
         });
     }
 }

@@ -50,6 +50,7 @@ final class SellersVenue implements AutoCloseable {
     final LocalCluster cluster;
     final Access withFeed;
     final Access withoutFeed;
+    final Access withStoppedFeed;
 
     private final Path folder;
     private final List<Firm> firms = new ArrayList<>();
@@ -115,20 +116,29 @@ final class SellersVenue implements AutoCloseable {
                     usual.idleInterval(),
                     usual.maxAge());
             String url = access.gateway.url();
-            Path pem = folder.resolve("tls").resolve(ServerCertificate.DEVELOPMENT_PEM);
             ExchangeEndpoint direct = access.exchange.withKey(ClientKey.read(key));
-            ExchangeEndpoint tls = GatewayEndpoint.at(url).trust(pem).withKey(ClientKey.read(key));
+            ExchangeEndpoint tls = GatewayEndpoint.at(url).trust(pem()).withKey(ClientKey.read(key));
             seller = switch (client) {
                 case DIRECT -> new Seller.OfSession(direct, desk, config);
                 case TLS -> new Seller.OfSession(tls, desk, config);
                 case TRADER -> new Seller.OfTrader(direct, desk, config);
                 case TLS_TRADER -> new Seller.OfTrader(tls, desk, config);
-                case CPP ->
-                    new Seller.OfCpp(
-                            Map.of("TALLY_GATEWAY", url, "TALLY_TLS_CA", pem.toString(), "TALLY_KEY", key.toString()),
-                            desk,
-                            config);
+                case CPP -> new Seller.OfCpp(cppVariables(), desk, config);
             };
+        }
+
+        private Path pem() {
+            return folder.resolve("tls").resolve(ServerCertificate.DEVELOPMENT_PEM);
+        }
+
+        Map<String, String> cppVariables() {
+            return Map.of(
+                    "TALLY_GATEWAY",
+                    access.gateway.url(),
+                    "TALLY_TLS_CA",
+                    pem().toString(),
+                    "TALLY_KEY",
+                    key.toString());
         }
 
         /** Counts from 0, on a new connection. That gets no bundles, in which a socket's buffer would hold a whole sweep. */
@@ -164,7 +174,8 @@ final class SellersVenue implements AutoCloseable {
         cluster.feed().want(IS_FULL ? "1g" : null, null);
         cluster.feed().startMissing(Tally.class.getName());
         withFeed = Access.of(RemoteExchange.at(cluster).timeout(Polling.TIMEOUT).open(), folder, silence);
-        withoutFeed = Access.of(
+        withoutFeed = Access.of(RemoteExchange.at(cluster).feeds(List.of()).open(), folder, silence);
+        withStoppedFeed = Access.of(
                 RemoteExchange.at(cluster)
                         .feeds(List.of("127.0.0.1:" + TestPorts.next()))
                         .open(),
@@ -182,7 +193,7 @@ final class SellersVenue implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(withFeed, withoutFeed, cluster);
+        CloseHelper.closeAll(withFeed, withoutFeed, withStoppedFeed, cluster);
     }
 
     void define(Access access, Client... clients) {

@@ -115,7 +115,8 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
      *
      * @param writer sends one message and returns the sequence number; called again after a negative result
      * @return the outcome; a rejection is a {@link RequestOutcome#status}, not an exception
-     * @throws E if the wait times out, or the session or connection ends; the request may still take effect
+     * @throws E if the wait times out, or the session or connection ends; the request may have reached the exchange, but is
+     *           not sent again
      */
     public RequestOutcome request(LongSupplier writer) throws E {
         CompletableFuture<RequestOutcome> outcome = requests.submit(writer);
@@ -232,7 +233,7 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
         long sinceNs = 0;
         while (!condition.getAsBoolean()) {
             long nowNs = connection.clock().nanoTime();
-            if (reports != reportsSoFar()) {
+            if (reports != reportsSoFar() || requests != null && session().isRecovering()) {
                 reports = reportsSoFar();
                 sinceNs = nowNs;
             }

@@ -16,6 +16,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.ExchangeFullException;
 import org.tallystick.client.access.OutdatedSiteException;
 import org.tallystick.client.access.Takeovers;
@@ -46,6 +47,9 @@ import org.tallystick.codecs.types.RejectReason;
  * seconds. It does not wait for the exchange, and a loss is told to the listener, not thrown. One thread at a time.
  */
 public final class ExchangeConnection implements AutoCloseable {
+    /** The default of {@link #recoveryTimeout}. */
+    public static final Duration DEFAULT_RECOVERY_TIMEOUT = Duration.ofSeconds(30);
+
     private final Duration timeout;
     private final IdleStrategy idle;
     private final ConnectionListener listener;
@@ -241,12 +245,26 @@ public final class ExchangeConnection implements AutoCloseable {
      */
     public ExchangeConnection recoverFrom(Supplier<EventStreamConfig> history) {
         recoveries.source = Objects.requireNonNull(history, "history");
+        recoveries.isExpected = () -> true;
         return this;
     }
 
     /**
-     * Changes how long a session waits for the next report from a feed process that is behind or has failed. Newer reports wait
-     * meanwhile. Then {@link SessionListener#onReportsLost} names what is left.
+     * Recovers reports from the feed processes of an endpoint.
+     *
+     * @param exchange the endpoint that has made this connection
+     * @return this connection
+     */
+    @InternalApi
+    public ExchangeConnection recoverThrough(ExchangeEndpoint exchange) {
+        recoveries.isExpected = exchange::hasHistory;
+        recoveries.source = exchange::eventStreamConfig;
+        return this;
+    }
+
+    /**
+     * Changes how long a session waits for the next report from a feed process that is behind or unavailable. Newer reports wait
+     * meanwhile. Then {@link SessionListener#onReportsLost} names what is left, or a {@linkplain ExchangeSession#restartFrom restart} fails.
      *
      * @param limit 30 s by default, a day at most; 0 to recover nothing
      * @return this connection

@@ -68,7 +68,9 @@ public final class ExchangeSession extends ExchangeCommands {
     /**
      * Continues where an earlier run of the program has stopped. The listener gets each report after the point, or is told of its
      * loss, before {@link SessionListener#onEstablished}; until then, nothing can be sent. If the exchange contradicts the point,
-     * the listener gets {@code onRefused(BAD_SEQUENCE)}, and {@link #restartRejection} says why.
+     * the listener gets {@code onRefused(BAD_SEQUENCE)}, and {@link #restartRejection} says why. If the exchange has feed processes
+     * and none answers for the missed reports within {@link ExchangeConnection#recoveryTimeout}, the listener gets
+     * {@code onRefused(HISTORY_LOST)}. The point is then still valid: try again later.
      *
      * @param point from {@link #restartPoint} of the earlier run
      * @return this session
@@ -147,6 +149,11 @@ public final class ExchangeSession extends ExchangeCommands {
     @InternalApi
     public boolean isRecovering() {
         return dialog.delivery().isReadingBacklog();
+    }
+
+    /** {@return why no feed process has given the next missing report so far; null unless all were tried and have failed} */
+    public String recoveryFailure() {
+        return dialog.delivery().recoveryFailure();
     }
 
     /**
@@ -258,14 +265,14 @@ public final class ExchangeSession extends ExchangeCommands {
     }
 
     /**
-     * Applies the rule of {@link SessionConfig#maxAge} to one message of any kind, until the next call.
+     * Applies the rule of {@link SessionConfig#maxAge} to one message of any kind.
      *
      * @param clientSeq of the message
-     * @param age       from which it is given up rather than sent again
+     * @param age       from which it is given up rather than sent again; 0 to never send it again
      */
     @InternalApi
     public void giveUpAfter(long clientSeq, Duration age) {
-        dialog.resending().giveUpAfter(clientSeq, age.toNanos());
+        dialog.unacknowledged().limitAge(clientSeq, age.toNanos());
     }
 
     /** Ends the attachment; the session, its orders and its numbers stay. */

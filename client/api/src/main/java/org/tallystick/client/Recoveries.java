@@ -3,6 +3,7 @@ package org.tallystick.client;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.tallystick.client.access.Takeovers;
 import org.tallystick.client.transport.GapReader;
@@ -15,7 +16,10 @@ final class Recoveries implements AutoCloseable {
     /** Gives null if there is no history. */
     Supplier<EventStreamConfig> source = () -> null;
 
-    Duration timeout = Duration.ofSeconds(30);
+    /** False if the feed processes of the source are only addresses at which one might run. */
+    BooleanSupplier isExpected = () -> true;
+
+    Duration timeout = ExchangeConnection.DEFAULT_RECOVERY_TIMEOUT;
 
     private final List<ReportRecovery> running = new ArrayList<>();
 
@@ -59,7 +63,7 @@ final class Recoveries implements AutoCloseable {
 
     private GapReader open(EventStreamConfig config, GapReader.Gap gap, long to) {
         try {
-            return new GapReader(config, timeout, gap, to, seen);
+            return new GapReader(config, isExpected.getAsBoolean(), timeout, gap, to, seen);
         } catch (IllegalArgumentException e) {
             // The file of trusted certificates has become unreadable.
             return null;

@@ -11,6 +11,7 @@ import org.tallystick.codecs.entry.ListedInstrumentDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.feed.ReportsRequestEncoder;
+import org.tallystick.codecs.types.RejectReason;
 
 /**
  * Delivers a session's reports in order, whether they come from the exchange or from a history, and tracks the {@link
@@ -39,7 +40,7 @@ final class ReportDelivery implements ReportRecovery.Session {
     /** The exchange's next report when the attachment was negotiated. A history can number those before it. */
     private long countedSeq;
 
-    /** Whether a history that covers a report number skips only reports without fills. */
+    /** Whether the present rules let a history number every report. A history itself names what older rules left in doubt. */
     private boolean areHistoriesExact;
 
     // Of the reports that the listener has got.
@@ -165,7 +166,7 @@ final class ReportDelivery implements ReportRecovery.Session {
     private boolean accept(RestartException fault) {
         if (fault != null) {
             rejection = fault;
-            dialog.onRestartRejected();
+            dialog.refuse(RejectReason.BAD_SEQUENCE);
         }
         return fault == null;
     }
@@ -307,7 +308,7 @@ final class ReportDelivery implements ReportRecovery.Session {
             dialog.connection().wake(dialog);
         }
         if (unconfirmed != null) {
-            if (from < doubtfulBelow && !accept(identity.checkWithoutLastReport(unconfirmed))) {
+            if (!accept(identity.checkWithoutLastReport(unconfirmed))) {
                 return;
             }
             knownSeq = from++;
@@ -318,6 +319,19 @@ final class ReportDelivery implements ReportRecovery.Session {
         if (from < nextReportSeq) {
             reports.onLost(from, nextReportSeq, from < doubtfulBelow);
         }
+    }
+
+    /** A program that is already trading goes on, and is told of the loss. A restart must not begin without its fills. */
+    @Override
+    public void onUnanswered() {
+        if (nextSeq() < missedBelow) {
+            dialog.refuse(RejectReason.HISTORY_LOST);
+        }
+    }
+
+    /** Why no feed process has given the next report; null unless all were tried and have failed. */
+    String recoveryFailure() {
+        return recovery == null ? null : recovery.failure();
     }
 
     @Override

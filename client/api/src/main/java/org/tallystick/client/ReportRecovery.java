@@ -123,6 +123,9 @@ final class ReportRecovery implements AutoCloseable {
 
     private boolean readGap() {
         long found = nextSeq == gap.end() ? nextSeq : gap.poll(nextSeq);
+        if (isClosed) {
+            return false;
+        }
         if (found > nextSeq) {
             loseBelow(found, gap.uncoveredBelow());
         } else if (found == gap.end()) {
@@ -139,6 +142,11 @@ final class ReportRecovery implements AutoCloseable {
         long from = nextSeq;
         nextSeq = seq;
         session.onLost(from, seq, uncoveredBelow);
+    }
+
+    /** As {@link GapReader#failure}. */
+    String failure() {
+        return gap == null ? null : gap.failure();
     }
 
     boolean isClosed() {

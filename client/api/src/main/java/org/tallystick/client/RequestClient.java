@@ -24,7 +24,7 @@ import org.tallystick.codecs.types.RejectReason;
 /**
  * Sends requests through a session without blocking, and gives each a future of the {@link RequestOutcome}. A request
  * is any function that sends one sequenced message. Requests are queued under back pressure and during a failover, and
- * none is applied twice.
+ * none is applied twice. A request that has ended, with whatever outcome, is never sent or resent.
  *
  * <p>A request ends with a concluding report, such as a rejection or an {@code AdminReport}, or else when all reports
  * of the request's transaction have arrived. A mass cancel ends with the report that has the same {@code massCancelId}.
@@ -172,8 +172,8 @@ public final class RequestClient {
     }
 
     /**
-     * Ends all open requests: queued ones as {@code NOT_SENT}, and sent ones as {@code UNKNOWN}. The session still
-     * resends the sent ones if necessary, so those may yet take effect.
+     * Ends all open requests: queued ones as {@code NOT_SENT}, and sent ones as {@code UNKNOWN}. A sent request may
+     * have reached the exchange, but is not sent again.
      */
     public void abandon() {
         endOverdue(clock.nanoTime(), Long.MIN_VALUE);
@@ -185,6 +185,7 @@ public final class RequestClient {
             end(waiting.remove(), Status.NOT_SENT, refusal);
         }
         while (!sent.isEmpty() && isOverdue(sent.firstEntry().getValue(), nowNs, maxAgeNs)) {
+            session.giveUpAfter(sent.firstKey(), Duration.ZERO);
             end(sent.firstEntry().getValue(), Status.UNKNOWN, RejectReason.NONE);
         }
     }

@@ -10,7 +10,7 @@ import org.tallystick.codecs.types.RejectReason;
 
 /**
  * Sends the messages of a session again that the exchange has not received, in order, each under its own number. New
- * orders that have become too old, and messages that the exchange's rules do not know, are given up instead: their numbers
+ * orders that have become too old, requests whose caller has stopped waiting, and messages that the exchange's rules do not know, are given up instead: their numbers
  * are filled.
  *
  * <p><b>When an order may be given up.</b> Only while it is certain that the exchange has not applied it and will not: it
@@ -49,8 +49,6 @@ final class Resending {
     private long next;
     private long end;
     private long offeredBelow;
-    private long perishableSeq;
-    private long perishableAgeNs;
 
     Resending(
             Outbound connection,
@@ -65,12 +63,6 @@ final class Resending {
         this.listener = listener;
         this.maxAgeNs = maxAgeNs;
         this.onGivenUp = onGivenUp;
-    }
-
-    /** Gives one message of any kind a maximum age, in place of the last such message. */
-    void giveUpAfter(long seq, long ageNs) {
-        perishableSeq = seq;
-        perishableAgeNs = ageNs;
     }
 
     boolean isPending() {
@@ -164,7 +156,7 @@ final class Resending {
 
     private boolean isToBeGivenUp(long seq) {
         return unacknowledged.isUnsupported(seq)
-                || seq == perishableSeq && connection.nowNs() - unacknowledged.sentNs(seq) > perishableAgeNs
+                || unacknowledged.isExpired(seq, connection.nowNs())
                 || unacknowledged.orders(seq).count() > 0 && connection.nowNs() - unacknowledged.sentNs(seq) > maxAgeNs;
     }
 
@@ -182,6 +174,7 @@ final class Resending {
                     .reason(RejectReason.UNSUPPORTED_RULES);
             listener.onMessageReject(new MessageRejectDecoder().wrap(reject, 0, reject.capacity(), 0));
         }
+        listener.onGivenUp(seq);
         for (int i = 0; i < orders.count(); i++) {
             listener.onOrderGivenUp(seq, orders.accountId(), orders.clOrdId(i));
         }

@@ -37,11 +37,14 @@ public record SessionConfig(
     /** Longer than any outage. */
     public static final Duration UNLIMITED = Duration.ofDays(36_500);
 
+    /** The default {@link #maxAge}: longer than a failover, and as long as a {@code Trader} waits by default. */
+    public static final Duration DEFAULT_MAX_AGE = Duration.ofSeconds(30);
+
     /** A plain execution report takes 160 bytes, and a ring holds 256 KiB unless the genesis says otherwise. */
     private static final int DEFAULT_UNACKNOWLEDGED = 1024;
 
     /**
-     * A session that keeps its orders when it loses its connection, and sends every lost message again, however old.
+     * A session that keeps its orders when it loses its connection, and resends a lost new order for up to 30 s.
      *
      * @param participant name of the participant
      * @param session     name of the session
@@ -58,7 +61,7 @@ public record SessionConfig(
                 2 << 20,
                 Duration.ofMillis(500),
                 Duration.ofSeconds(1),
-                UNLIMITED);
+                DEFAULT_MAX_AGE);
     }
 
     /**
@@ -107,7 +110,7 @@ public record SessionConfig(
      * SessionListener#onOrderGivenUp} tells, and the order is never applied. Its number is used up. Other messages are always
      * sent again, in their order. A program that trades on prices wants a short time here.
      *
-     * @param age 0 to never send a new order again, {@link #UNLIMITED} to always do
+     * @param age 30 s by default; 0 to never send a new order again, {@link #UNLIMITED} to always do
      * @return the changed configuration
      */
     public SessionConfig maxAge(Duration age) {

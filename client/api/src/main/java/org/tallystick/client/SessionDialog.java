@@ -103,10 +103,6 @@ final class SessionDialog {
         return legDefaults;
     }
 
-    Resending resending() {
-        return resending;
-    }
-
     Outbound connection() {
         return connection;
     }
@@ -599,10 +595,6 @@ final class SessionDialog {
         progress();
     }
 
-    void onRestartRejected() {
-        refuse(RejectReason.BAD_SEQUENCE);
-    }
-
     private void acknowledgeBelow(long seq) {
         unacknowledged.acknowledgeBelow(seq);
         if (isResending()) {
@@ -626,7 +618,7 @@ final class SessionDialog {
         }
     }
 
-    private void refuse(RejectReason reason) {
+    void refuse(RejectReason reason) {
         state = State.REFUSED;
         delivery.close();
         endReason = reason;

@@ -81,7 +81,14 @@ public interface SessionListener {
     default void onOrderGivenUp(long clientSeq, int accountId, long clOrdId) {}
 
     /**
-     * The exchange refused to attach the session.
+     * A message of any kind was not applied, and never will be. Precedes {@link #onOrderGivenUp}.
+     *
+     * @param clientSeq number of the message
+     */
+    default void onGivenUp(long clientSeq) {}
+
+    /**
+     * The exchange refused to attach the session, or a {@linkplain ExchangeSession#restartFrom restart} has failed.
      *
      * @param reason why
      */

@@ -39,6 +39,7 @@ final class UnacknowledgedMessages {
         private int offset;
         private int length;
         private long sentNs;
+        private long maxAgeNs;
         private long answersBefore;
         private long reservedBefore;
         private boolean isGivenUp;
@@ -171,6 +172,7 @@ final class UnacknowledgedMessages {
         message.offset = offset;
         message.length = length;
         message.sentNs = nowNs;
+        message.maxAgeNs = Long.MAX_VALUE;
         message.isGivenUp = false;
         message.isUnsupported = false;
         message.answersBefore = answers;
@@ -212,6 +214,18 @@ final class UnacknowledgedMessages {
 
     boolean isUnsupported(long seq) {
         return at(seq).isUnsupported;
+    }
+
+    /** Gives a message of any kind a maximum age of its own. Does nothing if the message is acknowledged. */
+    void limitAge(long seq, long ageNs) {
+        if (seq >= firstSeq && seq < nextSeq) {
+            at(seq).maxAgeNs = ageNs;
+        }
+    }
+
+    /** Whether a message has reached the age that {@link #limitAge} gave it. */
+    boolean isExpired(long seq, long nowNs) {
+        return nowNs - at(seq).sentNs >= at(seq).maxAgeNs;
     }
 
     void giveUp(long seq) {

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.ConnectionConfig;
@@ -46,6 +47,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
 
     private final List<Member> members;
     private final List<String> feeds;
+    private final BooleanSupplier hasHistory;
 
     /** The member that readers try first. */
     private final int nearest;
@@ -66,6 +68,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     private RemoteExchange(Builder from) {
         members = from.members;
         feeds = from.feeds;
+        hasHistory = from.hasHistory;
         nearest = from.nearest;
         key = from.keyFile == null ? from.key : ClientKey.read(from.keyFile);
         timeout = from.timeout;
@@ -126,6 +129,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         Path file = cluster.folder().resolve(LocalCluster.DEVELOPMENT_KEY);
         builder.keyFile = Files.isReadable(file) ? file : null;
         ShardFile.numberOf(cluster.folder()).ifPresent(builder::shard);
+        builder.hasHistory = () -> cluster.isSpread() || cluster.feed().hasHistory();
         if (cluster.isSpread() && !cluster.nodesHere().isEmpty()) {
             builder.nearest = cluster.nodesHere().get(0).id();
             builder.feeds = rotated(builder.feeds, builder.nearest);
@@ -243,6 +247,11 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         return hasQuietDriver() ? config.idle(idleStrategy()) : config;
     }
 
+    @Override
+    public boolean hasHistory() {
+        return hasHistory.getAsBoolean();
+    }
+
     private static <T> List<T> rotated(List<T> all, int first) {
         List<T> copy = new ArrayList<>(all);
         Collections.rotate(copy, -first);
@@ -297,6 +306,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     public static final class Builder {
         private final List<Member> members;
         private List<String> feeds;
+        private BooleanSupplier hasHistory = () -> true;
         private int nearest;
         private Path keyFile;
         private ClientKey key;
@@ -325,6 +335,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         public Builder feeds(List<String> addresses) {
             addresses.forEach(FeedAddress::check);
             feeds = List.copyOf(addresses);
+            hasHistory = () -> true;
             return this;
         }
 

@@ -209,13 +209,24 @@ class RequestClientTest {
     @Test
     void shouldGiveUpOnlyTheLostCommandThatHasAMaximumAge() {
         open();
-        session.giveUpAfter(session.nextClientSeq(), Duration.ZERO);
         CompletableFuture<RequestOutcome> halt = client.submit(() -> session.tradingPhase(ABC, TradingPhase.HALTED));
         CompletableFuture<RequestOutcome> order = client.submit(() -> buy(1, 100));
         venue.exchange.dropIngress(client::work);
+        session.giveUpAfter(session.nextClientSeq() - 2, Duration.ZERO);
 
         assertEquals(Status.GIVEN_UP, await(halt).status());
         assertEquals(List.of(ExecType.NEW), execTypes(await(order)));
+    }
+
+    @Test
+    void shouldNotResendAnAbandonedCommand() {
+        open();
+        CompletableFuture<RequestOutcome> halt = client.submit(() -> session.tradingPhase(ABC, TradingPhase.HALTED));
+        venue.exchange.dropIngress(client::work);
+        client.abandon();
+
+        assertEquals(Status.UNKNOWN, halt.getNow(null).status());
+        assertEquals(Status.APPLIED, request(() -> buy(1, 100)).status());
     }
 
     @Test
@@ -250,7 +261,7 @@ class RequestClientTest {
         assertEquals(Status.UNKNOWN, sent.getNow(null).status());
         assertEquals(Status.NOT_SENT, waiting.getNow(null).status());
         venue.exchange.newLeader();
-        assertEquals(1, liveOrders(), "the first was sent again, the second never");
+        assertEquals(0, liveOrders(), "the first was not sent again, and the second never");
     }
 
     @Test

@@ -77,7 +77,9 @@ final class PlayedExchange implements ConnectionListener, AutoCloseable {
             drain();
             session = new PlayedSession(
                     connection(participant),
-                    SessionConfig.of(participant, name).maxUnacknowledged(mostUnanswered),
+                    SessionConfig.of(participant, name)
+                            .maxUnacknowledged(mostUnanswered)
+                            .maxAge(SessionConfig.UNLIMITED),
                     ids);
             sessions.put(participant + '/' + name, session);
             sessionCount++;

@@ -29,6 +29,11 @@ public interface ExchangeEndpoint {
         return PublicFeedConfig.of(eventStreamConfig());
     }
 
+    /** {@return false if the exchange is known to run without a feed process} Sessions then ask for one only once, and do not wait. */
+    default boolean hasHistory() {
+        return true;
+    }
+
     /** {@return the shard that its connections insist on, or {@link #ANY_SHARD}} */
     default int shard() {
         return ANY_SHARD;
@@ -51,7 +56,7 @@ public interface ExchangeEndpoint {
      */
     default ExchangeConnection connect(String principal, ConnectionListener listener) {
         return ExchangeConnection.connect(connectionConfig(principal), listener, takeovers())
-                .recoverFrom(this::eventStreamConfig);
+                .recoverThrough(this);
     }
 
     /**
@@ -62,7 +67,7 @@ public interface ExchangeEndpoint {
      */
     default ExchangeConnection open(String principal, ConnectionListener listener) {
         return ExchangeConnection.open(connectionConfig(principal), listener, takeovers())
-                .recoverFrom(this::eventStreamConfig);
+                .recoverThrough(this);
     }
 
     /**
@@ -106,6 +111,11 @@ public interface ExchangeEndpoint {
             @Override
             public PublicFeedConfig publicFeedConfig() {
                 return exchange.publicFeedConfig();
+            }
+
+            @Override
+            public boolean hasHistory() {
+                return exchange.hasHistory();
             }
 
             @Override

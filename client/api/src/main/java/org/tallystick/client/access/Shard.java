@@ -50,6 +50,11 @@ public record Shard(int number, ExchangeEndpoint exchange) {
         }
 
         @Override
+        public boolean hasHistory() {
+            return any.hasHistory();
+        }
+
+        @Override
         public IdleStrategy idleStrategy() {
             return any.idleStrategy();
         }

@@ -20,7 +20,7 @@ public interface DialogListener {
     /** The price condition of a stop or a dark order holds. */
     default void onTriggered(Dialog order) {}
 
-    /** A request about the order was refused; the order is as it was. */
+    /** A request about the order was refused, or with the reason {@code NONE} given up. The order is as it was. */
     default void onChangeRefused(Dialog order, ChangeKind request, RejectReason reason) {}
 
     /** The last call for this order; {@link Dialog#ending} says how it ended. */

@@ -139,6 +139,13 @@ final class OrderDialog implements Dialog {
         return new TradingException(refusal == null ? what : what + "; " + text(refusal), reason, refusal);
     }
 
+    /** The failure of a change of this order. The reason {@code NONE} means that the change was given up. */
+    TradingException changeFailure(String change, RejectReason reason) {
+        return reason == RejectReason.NONE
+                ? new TradingException(change + " of " + this + TradingException.GIVEN_UP)
+                : refused(change + " was rejected for " + this, reason);
+    }
+
     private String text(Refusal refusal) {
         Tradable instrument = catalogue.instrument(instrumentId);
         return refusal.text(
@@ -181,7 +188,7 @@ final class OrderDialog implements Dialog {
             return ended(trader);
         }
         if (lastRefusal != null) {
-            fresh.completeExceptionally(refused("a change was rejected for " + this, lastRefusal));
+            fresh.completeExceptionally(changeFailure("a change", lastRefusal));
             return fresh;
         }
         whenPlaced = Objects.requireNonNullElse(whenPlaced, fresh);
@@ -326,7 +333,7 @@ final class OrderDialog implements Dialog {
     }
 
     @Override
-    public Dialog keep() {
+    public OrderDialog keep() {
         isKept = true;
         return this;
     }

@@ -8,6 +8,7 @@ import org.tallystick.codecs.entry.MassCancelRequestEncoder;
 import org.tallystick.codecs.entry.MassQuoteDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.NewAlertDecoder;
+import org.tallystick.codecs.internal.Urgency;
 import org.tallystick.codecs.types.ChangeKind;
 
 /** A pooled message, from the call that makes it to its answer: new orders, a change of one, a mass cancel or an alert. */
@@ -33,10 +34,13 @@ final class PendingRequest {
     long clientSeq;
     long heldSinceNs;
 
+    /** Whether a wait has failed while the request was held, so that it must not be sent. */
+    boolean isWithdrawn;
+
     /** Completes with {@link #awaitedOrder}; both are null while nobody waits for the change. */
     CompletableFuture<Dialog> whenAnswered;
 
-    Dialog awaitedOrder;
+    OrderDialog awaitedOrder;
 
     /** Of a mass cancel: what its copy did, which went past a full window. Else null. */
     CompletableFuture<CancelCounts> earlyCounts;
@@ -69,6 +73,13 @@ final class PendingRequest {
                         own.cancelled() + early.cancelled(),
                         isList ? Math.max(0, own.tooLate() - early.cancelled()) : own.tooLate() + early.tooLate()))
                 .exceptionally(failure -> own);
+    }
+
+    /** Whether the request only ends or reduces orders, alerts or quotes. */
+    boolean isCancel() {
+        return Urgency.of(bytes, 0, length) != Urgency.NONE
+                || templateId == AlertCancelRequestDecoder.TEMPLATE_ID
+                || templateId == MassQuoteDecoder.TEMPLATE_ID && orders == 0;
     }
 
     boolean isForAlert() {

@@ -86,10 +86,11 @@ final class PollLoop {
                 trader.venues[0].checkSite(isLate);
             }
             if (isInterrupted || isLate) {
-                throw new TradingException((isInterrupted
-                                ? "interrupted: "
-                                : "waited " + timeout.toMillis() + " ms and timed out: ")
-                        + Stream.of(trader.venues).map(VenueSession::state).collect(Collectors.joining("; ")));
+                throw new TradingException(
+                        (isInterrupted ? "interrupted: " : "waited " + timeout.toMillis() + " ms and timed out: ")
+                                + Stream.of(trader.venues)
+                                        .map(VenueSession::onWaitFailed)
+                                        .collect(Collectors.joining("; ")));
             }
             idle(poll());
         }

@@ -1,5 +1,6 @@
 package org.tallystick.client.trading;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
@@ -177,9 +178,9 @@ final class RequestQueue {
         for (int i = 0; i < count; i++) {
             ArrayDeque<PendingRequest> queue = urgent.isEmpty() ? held : urgent;
             PendingRequest request = queue.getFirst();
-            if (request.orders > 0 && System.nanoTime() - request.heldSinceNs > maxAgeNs) {
-                endOrders(queue.removeFirst(), null);
-            } else if (request.change != null && isOver(dialogs.get(request.id))) {
+            if (request.isWithdrawn || request.orders > 0 && System.nanoTime() - request.heldSinceNs > maxAgeNs) {
+                giveUp(queue.removeFirst());
+            } else if (isForEndedOrder(request)) {
                 answerChange(queue.removeFirst(), RejectReason.UNKNOWN_ORDER, null);
             } else if (maySend && offerInTurn(request)) {
                 queue.removeFirst();
@@ -188,6 +189,28 @@ final class RequestQueue {
             }
         }
         return count;
+    }
+
+    /** Sends the held cancels ahead of all other requests, which must wait. Calls no listener. */
+    void sendCancels() {
+        held.removeIf(request -> request.earlyCounts == null && !isForEndedOrder(request) && overtake(request));
+        while (!urgent.isEmpty() && !isForEndedOrder(urgent.getFirst()) && offer(urgent.getFirst()) > 0) {
+            urgent.removeFirst();
+        }
+    }
+
+    private boolean isForEndedOrder(PendingRequest request) {
+        return request.change != null && isOver(dialogs.get(request.id));
+    }
+
+    /** Keeps every pending request but the cancels from being sent or resent. Calls no listener. */
+    void withdraw() {
+        held.forEach(request -> request.isWithdrawn = !request.isCancel());
+        for (PendingRequest request : sent.values()) {
+            if (!request.isCancel()) {
+                session.giveUpAfter(request.clientSeq, Duration.ZERO);
+            }
+        }
     }
 
     private boolean offerInTurn(PendingRequest request) {
@@ -368,7 +391,18 @@ final class RequestQueue {
 
     void onGivenUp(long clientSeq) {
         if (sent.containsKey(clientSeq)) {
-            endOrders(sent.get(clientSeq), null);
+            giveUp(sent.get(clientSeq));
+        }
+    }
+
+    private void giveUp(PendingRequest request) {
+        if (request.orders > 0) {
+            endOrders(request, null);
+        } else if (request.change != null) {
+            answerChange(request, RejectReason.NONE, null);
+        } else {
+            fail(request, request.name() + TradingException.GIVEN_UP, null);
+            release(request);
         }
     }
 
@@ -418,9 +452,8 @@ final class RequestQueue {
         if (request.whenAnswered != null && isDone) {
             request.whenAnswered.complete(request.awaitedOrder);
         } else if (request.whenAnswered != null) {
-            String what = request.change + " was rejected for " + request.awaitedOrder;
             request.whenAnswered.completeExceptionally(
-                    order == null ? new TradingException(what, refusal) : order.refused(what, refusal));
+                    request.awaitedOrder.changeFailure(request.change.name(), refusal));
         }
         release(request);
     }
@@ -459,7 +492,7 @@ final class RequestQueue {
         } else if (request.orders == 0) {
             fail(request, "no answer to " + request.name() + ": " + why, null);
         }
-        Dialog order = request.awaitedOrder;
+        OrderDialog order = request.awaitedOrder;
         if (order != null
                 && request.change == ChangeKind.CANCEL
                 && order.isEnded()
@@ -477,6 +510,7 @@ final class RequestQueue {
         request.whenAnswered = null;
         request.awaitedOrder = null;
         request.earlyCounts = null;
+        request.isWithdrawn = false;
         pool.push(request);
     }
 

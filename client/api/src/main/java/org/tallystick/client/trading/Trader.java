@@ -431,7 +431,10 @@ public sealed class Trader implements AutoCloseable permits Router {
         loop.idle(work);
     }
 
-    /** Polls until the condition holds. The timeout, an interrupt and the end of all sessions are a {@link TradingException}. */
+    /**
+     * Polls until the condition holds. The timeout, an interrupt and the end of all sessions are a {@link TradingException}.
+     * After that exception, no pending request is sent or resent, except cancels and reduces.
+     */
     public final void await(BooleanSupplier condition) {
         loop.await(condition);
     }

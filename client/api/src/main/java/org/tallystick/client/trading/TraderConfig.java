@@ -2,6 +2,7 @@ package org.tallystick.client.trading;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -25,8 +26,12 @@ public final class TraderConfig {
     int maxEnded = 4_096;
     Duration timeout = Duration.ofSeconds(30);
 
+    /** Null unless the program has stated one. */
+    private Duration maxAge;
+
     private TraderConfig(SessionConfig session) {
         this.session = Objects.requireNonNull(session, "session");
+        maxAge = session.maxAge().equals(SessionConfig.DEFAULT_MAX_AGE) ? null : session.maxAge();
     }
 
     /** A session of this participant. Two programs that run at once need different session names. */
@@ -44,9 +49,23 @@ public final class TraderConfig {
         return with(copy -> copy.account = name);
     }
 
-    /** Gives a new order up once it was held so long, or is lost so long after it was sent. By default, never. */
+    /**
+     * Gives a new order up once it was held so long, or is lost so long after it was sent. The default is 30 s, or the
+     * {@link #timeout} if that is shorter. With an age above the timeout, requests are still sent after a wait has failed.
+     */
     public TraderConfig maxAge(Duration age) {
-        return with(copy -> copy.session = session.maxAge(age));
+        return with(copy -> copy.maxAge = Objects.requireNonNull(age, "age"));
+    }
+
+    /** The session's settings, with the maximum age that applies. */
+    SessionConfig sessionWithMaxAge() {
+        Duration usual = Collections.min(List.of(SessionConfig.DEFAULT_MAX_AGE, timeout));
+        return session.maxAge(Objects.requireNonNullElse(maxAge, usual));
+    }
+
+    /** Whether the program wants its requests sent even after a wait for them has failed. */
+    boolean outlastsWaits() {
+        return maxAge != null && maxAge.compareTo(timeout) > 0;
     }
 
     /**
@@ -64,7 +83,8 @@ public final class TraderConfig {
 
     /**
      * Continues where an earlier run of the program has stopped. Before the trader is ready, its listener gets the callbacks of
-     * every report after the point, once and in order. Connecting throws a {@link RestartException} if the point does not fit.
+     * every report after the point, once and in order. Connecting throws a {@link RestartException} if the point does not fit,
+     * and a {@link TradingException} if it needs a feed process and none answers in time.
      *
      * @param point from {@link Trader#restartPoint} of the earlier run; null for a first start
      */
@@ -97,7 +117,10 @@ public final class TraderConfig {
         return with(copy -> copy.maxEnded = dialogs);
     }
 
-    /** How long {@code connect}, {@code await} and {@code join} wait; by default 30 s. */
+    /**
+     * How long {@code connect}, {@code await} and {@code join} wait; by default 30 s. Once a wait has failed, no pending request
+     * is sent or resent, except cancels and reduces.
+     */
     public TraderConfig timeout(Duration limit) {
         requirePositive("timeout in ms", limit.toMillis());
         return with(copy -> copy.timeout = limit);
@@ -113,6 +136,7 @@ public final class TraderConfig {
         copy.maxHeld = maxHeld;
         copy.maxEnded = maxEnded;
         copy.timeout = timeout;
+        copy.maxAge = maxAge;
         change.accept(copy);
         return copy;
     }

@@ -9,6 +9,9 @@ import org.tallystick.codecs.types.TerminationReason;
 
 /** A request was refused, was not sent, or got no answer. The message says which. */
 public final class TradingException extends RuntimeException {
+    /** Follows the name of a request that was pending when a wait failed. */
+    static final String GIVEN_UP = " was given up after a wait had failed, and will never be applied";
+
     private static final long serialVersionUID = 1;
 
     private final RejectReason reason;

@@ -84,6 +84,11 @@ final class VenueMoney {
         return submit(() -> session.command(command));
     }
 
+    /** Fails the open requests, lists included, because a transfer may be waiting for one. */
+    void withdraw() {
+        requests.abandon();
+    }
+
     private CompletableFuture<RequestOutcome> submit(LongSupplier writer) {
         if (venue.failure() != null) {
             return CompletableFuture.failedFuture(venue.failure());

@@ -1,5 +1,7 @@
 package org.tallystick.client.trading;
 
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -135,7 +137,10 @@ final class VenueSession implements SessionListener, ConnectionListener {
     }
 
     private ExchangeSession openSession() {
-        ExchangeSession opened = connection.openSession(config.session, this);
+        ExchangeSession opened = connection.openSession(config.sessionWithMaxAge(), this);
+        if (config.timeout.compareTo(ExchangeConnection.DEFAULT_RECOVERY_TIMEOUT) > 0) {
+            connection.recoveryTimeout(Collections.min(List.of(config.timeout, Duration.ofDays(1))));
+        }
         if (config.cancelsOnExit) {
             opened.cancelOnExit();
         }
@@ -156,6 +161,9 @@ final class VenueSession implements SessionListener, ConnectionListener {
             return work;
         }
         work += queue.flush(maySend()) + money.poll() + search.poll(maySend());
+        if (isStalledByHistory()) {
+            queue.sendCancels();
+        }
         if (wantedRefresh != null && maySend()) {
             runningRefresh = wantedRefresh;
             wantedRefresh = null;
@@ -200,7 +208,15 @@ final class VenueSession implements SessionListener, ConnectionListener {
 
     /** Whether missed reports are coming from a history, which may take longer than the trader's timeout. */
     boolean isReadingHistory() {
-        return isRestarting && session.isRecovering() && missedBelow > 0 && session.nextReportSeq() < missedBelow;
+        return isRestarting
+                && session.isRecovering()
+                && session.recoveryFailure() == null
+                && session.nextReportSeq() < missedBelow;
+    }
+
+    /** Whether a comparison waits for reports from a history. A cancel that leaves now is answered before the last list. */
+    private boolean isStalledByHistory() {
+        return list != null && takesRequests() && session.isRecovering() && list != lists.get(lists.size() - 1);
     }
 
     /** The live side of the default account's quote, or null. */
@@ -244,11 +260,36 @@ final class VenueSession implements SessionListener, ConnectionListener {
         if (connection.outdatedSite() != null) {
             return this + " is " + connection.outdatedSite().getMessage();
         }
+        if (connection.isConnected() && session.recoveryFailure() != null) {
+            return this + " " + lacksHistory();
+        }
         if (connection.isConnected()) {
             return this + (isReady ? " has " + queue.size() + " unanswered requests" : " waits for the exchange");
         }
         RuntimeException cause = connection.lastFailure();
         return this + " is not connected; is the exchange running?" + (cause == null ? "" : " " + cause.getMessage());
+    }
+
+    private String lacksHistory() {
+        return "has missed reports that only a feed process keeps, and none answers (" + session.recoveryFailure() + ")"
+                + (isRestarting
+                        ? ". Connect again with the same point once one runs; or take positions and cash from the"
+                                + " exchange, and start without the point"
+                        : "");
+    }
+
+    /** Withdraws the pending requests, and returns the {@link #state} with what becomes of them. */
+    String onWaitFailed() {
+        String state = state();
+        if (queue.size() + money.openRequests() == 0) {
+            return state;
+        }
+        if (config.outlastsWaits()) {
+            return state + ". Its pending requests will still be sent, because maxAge exceeds the timeout";
+        }
+        queue.withdraw();
+        money.withdraw();
+        return state + ". Its pending requests may have reached the exchange, but from now on only cancels are sent";
     }
 
     /** Throws if it has reached only an old site, after it has tried all addresses or run out of time. */
@@ -499,7 +540,7 @@ final class VenueSession implements SessionListener, ConnectionListener {
     }
 
     @Override
-    public void onOrderGivenUp(long clientSeq, int orderAccountId, long clOrdId) {
+    public void onGivenUp(long clientSeq) {
         queue.onGivenUp(clientSeq);
     }
 
@@ -525,7 +566,11 @@ final class VenueSession implements SessionListener, ConnectionListener {
     @Override
     public void onRefused(RejectReason reason) {
         RestartException rejection = restartRejection();
-        stop(rejection == null ? TradingException.rejected(reason) : "has stopped: " + rejection.getMessage(), reason);
+        if (rejection != null) {
+            stop("has stopped: " + rejection.getMessage(), reason);
+        } else {
+            stop(reason == RejectReason.HISTORY_LOST ? lacksHistory() : TradingException.rejected(reason), reason);
+        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.tallystick.client.transport;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -58,7 +59,11 @@ public final class GapReader implements AutoCloseable {
     private boolean isAnyGone;
     private long leastGone;
 
+    /** Whether the exchange has feed processes, so that their silence is an outage. */
+    private boolean isExpected;
+
     private boolean hasBeenAnswered;
+    private String failure;
     private long waitedNs;
     private long polledNs = System.nanoTime();
     private long attemptNs = polledNs;
@@ -73,10 +78,17 @@ public final class GapReader implements AutoCloseable {
          * Attaching the session again produces such an event.
          */
         void onUncounted(long toReportSeq);
+
+        /** Called before the rest of the gap is given up although no history has said that it lacks those reports. */
+        void onUnanswered();
     }
 
-    /** Creates a reader of the reports numbered below {@code to}, which gives up after a timeout without a report. */
-    public GapReader(EventStreamConfig config, Duration timeout, Gap gap, long to, Takeovers seen) {
+    /**
+     * Creates a reader of the reports numbered below {@code to}, which gives up after a timeout without a report. Unless
+     * a feed process {@code isExpected}, the reader also gives up after one round without any answer.
+     */
+    public GapReader(EventStreamConfig config, boolean isExpected, Duration timeout, Gap gap, long to, Takeovers seen) {
+        this.isExpected = isExpected;
         routes = new FeedRoutes(config.timeout(SILENCE), new SiteCheck(seen));
         timeoutNs = timeout.toNanos();
         this.gap = gap;
@@ -95,6 +107,11 @@ public final class GapReader implements AutoCloseable {
      */
     public long uncoveredBelow() {
         return uncoveredBelow;
+    }
+
+    /** Returns why the last feed process has failed, if all have failed since the last report; otherwise null. */
+    public String failure() {
+        return failure;
     }
 
     /**
@@ -119,6 +136,7 @@ public final class GapReader implements AutoCloseable {
     /** Consumes and returns the report that {@link #poll} found. The buffer is valid until the next poll. */
     public DirectBuffer take() {
         at += RECORD + report.capacity();
+        failure = null;
         waitedNs = 0;
         return report;
     }
@@ -145,7 +163,7 @@ public final class GapReader implements AutoCloseable {
         polledNs = nowNs;
         if (waitedNs > timeoutNs) {
             close();
-            skipToShortHistory();
+            giveUp(Objects.requireNonNullElse(failure, routes.current() + ": no report within the time"));
         } else if (link != null) {
             onFrame(link.poll(), from);
         } else if (nowNs - attemptNs >= 0) {
@@ -188,18 +206,28 @@ public final class GapReader implements AutoCloseable {
     private void onFailure(IOException cause) {
         close();
         failures++;
+        isExpected &= !(cause instanceof GatewayFailure known && known.kind == GatewayFailure.Kind.NO_HISTORY);
+        String why = routes.current() + ": " + cause.getMessage();
         if (routes.onFailure(cause) != null) {
-            floor = to;
-            uncoveredBelow = to;
+            giveUp(why);
         } else if (failures >= routes.count()) {
-            if (!isAnyBehind && (isAnyGone || !hasBeenAnswered)) {
+            if (!isAnyBehind && (isAnyGone || !isExpected && !hasBeenAnswered)) {
                 skipToShortHistory();
             } else {
+                failure = why;
                 attemptNs = System.nanoTime() + PAUSE_NS;
             }
             failures = 0;
             isAnyBehind = false;
         }
+    }
+
+    private void giveUp(String why) {
+        if (!isAnyGone) {
+            failure = why;
+            gap.onUnanswered();
+        }
+        skipToShortHistory();
     }
 
     /** Gives up the reports before the longest history that it knows of, or else all. */

@@ -221,6 +221,9 @@ public final class GatewayConnection implements AutoCloseable {
         GoodbyeDecoder goodbye = new GoodbyeDecoder().wrapAndApplyHeader(in.message, 0, in.header);
         GoodbyeReason reason = goodbye.reason();
         String text = new String(in.data(), StandardCharsets.US_ASCII).replaceAll("[^ -~]", "?");
+        if (reason == GoodbyeReason.UNAVAILABLE && goodbye.rejectReason() == RejectReason.HISTORY_LOST) {
+            return new GatewayFailure(GatewayFailure.Kind.NO_HISTORY, text, null);
+        }
         if (goodbye.retry() != 0) {
             return new GatewayFailure(
                     reason == GoodbyeReason.NO_ROOM ? GatewayFailure.Kind.FULL : GatewayFailure.Kind.PASSING,

@@ -12,6 +12,8 @@ final class GatewayFailure extends IOException {
         PASSING,
         /** The gateway or the exchange is at capacity. */
         FULL,
+        /** The exchange runs without a feed process. */
+        NO_HISTORY,
         /** The wrong certificate, protocol or cluster, until an operator corrects it. */
         MISCONFIGURED,
         /** The gateway says that the same attempt would fail again. */

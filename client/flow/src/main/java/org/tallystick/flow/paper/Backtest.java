@@ -9,6 +9,7 @@ import java.util.function.Function;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
+import org.tallystick.client.SessionConfig;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.internal.EventRecord;
 import org.tallystick.client.market.MarketFeed;
@@ -65,7 +66,10 @@ public final class Backtest implements AutoCloseable {
     public Trader trader(String name, TraderListener listener) throws IOException {
         return connect(
                 name,
-                exchange -> Trader.connect(exchange, TraderConfig.of(name, "paper-" + (seats.size() + 1)), listener));
+                exchange -> Trader.connect(
+                        exchange,
+                        TraderConfig.of(name, "paper-" + (seats.size() + 1)).maxAge(SessionConfig.UNLIMITED),
+                        listener));
     }
 
     /** The same for a strategy that connects by itself. Connecting takes no simulated time. The backtest polls its trader. */

@@ -158,7 +158,9 @@ public final class FlowPlayer implements AutoCloseable {
                 ? FlowGenesis.parameters(startNs)
                 : GenesisParameters.of(new SecureRandom().nextLong(1, Long.MAX_VALUE), clock, FlowGenesis.OPERATOR);
         client.begin(genesis.rulesVersion(flow.rulesVersion));
-        session = client.attach(SessionConfig.of(FlowGenesis.OPERATOR, "flow"), new SessionListener() {});
+        session = client.attach(
+                SessionConfig.of(FlowGenesis.OPERATOR, "flow").maxAge(SessionConfig.UNLIMITED),
+                new SessionListener() {});
         session.transactTimeNs(startNs);
         rowTimeNs = startNs;
         sender = new PaperSender(client, session, flow, clock == ClockMode.LOG ? this::timeOfDay : timeNs -> timeNs);

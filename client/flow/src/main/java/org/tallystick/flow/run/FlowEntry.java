@@ -57,8 +57,8 @@ final class FlowEntry implements AutoCloseable {
         FlowEntry entry = new FlowEntry(exchange, run, listener);
         try {
             entry.connect(instruments, clock, startNs);
-            entry.session = entry.client.attach(
-                    SessionConfig.of(entry.participant, SESSION).maxUnacknowledged(maxUnanswered), answers);
+            entry.session =
+                    entry.client.attach(MarketClient.session(entry.participant, SESSION, maxUnanswered), answers);
             entry.session.transactTimeNs(startNs + entry.numbers.timeShiftNs());
             return entry;
         } catch (Throwable e) {

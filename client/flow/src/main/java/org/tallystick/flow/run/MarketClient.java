@@ -191,12 +191,19 @@ public final class MarketClient extends BlockingClient<IOException> implements C
 
     /** Attaches a session to a market that another client has opened. */
     public void attach(String name, SessionListener listener) throws IOException {
-        attach(SessionConfig.of(PARTICIPANT, name).maxUnacknowledged(MAX_UNANSWERED), listener);
+        attach(session(PARTICIPANT, name, MAX_UNANSWERED), listener);
     }
 
     /** Begins to attach one of many sessions; {@code maxUnanswered}, a power of two, bounds its messages under way. */
     public ExchangeSession attach(String name, int maxUnanswered, SessionListener listener) {
-        return connection().openSession(SessionConfig.of(PARTICIPANT, name).maxUnacknowledged(maxUnanswered), listener);
+        return connection().openSession(session(PARTICIPANT, name, maxUnanswered), listener);
+    }
+
+    /** A session that resends orders of any age, because a flow has its result only with every row. */
+    static SessionConfig session(String participant, String name, int maxUnanswered) {
+        return SessionConfig.of(participant, name)
+                .maxUnacknowledged(maxUnanswered)
+                .maxAge(SessionConfig.UNLIMITED);
     }
 
     /** Makes {@link #newLeaderNs} wait for the next new leader. */

@@ -75,6 +75,11 @@ public final class LocalFeed {
         return Files.exists(settings);
     }
 
+    /** Whether the cluster is to have a feed process, or one has left its history in the cluster's folder. */
+    public boolean hasHistory() {
+        return isWanted() || Files.isDirectory(folder());
+    }
+
     /** Its process id, where it runs. */
     public Optional<Long> pid() {
         return process.find().map(ProcessHandle::pid);

@@ -96,8 +96,7 @@ final class Connections implements Connection.Owner {
                         upstream,
                         proof,
                         upstream.logons.add(List.of(connection.origin, claim, hello.key())))
-                : new ViewRelay(
-                        connection, upstream.exchange.eventStreamConfig().feeds(), proof, readers);
+                : new ViewRelay(connection, upstream.exchange, proof, readers);
     }
 
     private Upstream upstreamOf(int shard) {

@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.transport.HostLookup;
 import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderPrefixDecoder;
 import org.tallystick.codecs.feed.ReaderRequestEncoder;
 import org.tallystick.codecs.gateway.GoodbyeReason;
+import org.tallystick.codecs.types.RejectReason;
 
 /**
  * One request to a feed process. After the logon, the response's bytes pass unread, as fast as the client takes them.
@@ -41,24 +43,26 @@ final class ViewRelay implements Service {
     private CompletableFuture<InetSocketAddress> address;
     private Channel feed;
     private ByteBuf received = Unpooled.EMPTY_BUFFER;
-    private String failure;
+    private Goodbye failure;
     private long heardNs;
     private boolean hasResponded;
     private boolean isStreaming;
 
-    ViewRelay(Connection connection, List<String> feeds, Proof proof, ReaderTurns turns) {
+    ViewRelay(Connection connection, ExchangeEndpoint exchange, Proof proof, ReaderTurns turns) {
         this.connection = connection;
-        this.feeds = feeds;
+        feeds = exchange.eventStreamConfig().feeds();
         this.proof = proof;
         turn = turns.of(connection, this::write);
-        failure = feeds.isEmpty() ? "this exchange has no feed process" : "no feed process answers";
+        failure = feeds.isEmpty() || !exchange.hasHistory()
+                ? new Goodbye(GoodbyeReason.UNAVAILABLE, RejectReason.HISTORY_LOST, "this exchange has no feed process")
+                : new Goodbye(GoodbyeReason.UNAVAILABLE, "no feed process answers");
         tryNext();
     }
 
     private void tryNext() {
         disconnect();
         if (attempts == feeds.size() || proof.isChallenged()) {
-            connection.goodbye(GoodbyeReason.UNAVAILABLE, failure);
+            connection.goodbye(failure);
             return;
         }
         address = HostLookup.of(feeds.get((connection.hello().feedIndex() + attempts) % feeds.size()));
@@ -140,7 +144,9 @@ final class ViewRelay implements Service {
             if (kind == ReaderFrame.CHALLENGE) {
                 proof.onChallenge(content);
             } else if (kind == ReaderFrame.UNAVAILABLE) {
-                failure = "the feed process cannot answer: " + new String(content, StandardCharsets.US_ASCII);
+                failure = new Goodbye(
+                        GoodbyeReason.UNAVAILABLE,
+                        "the feed process cannot answer: " + new String(content, StandardCharsets.US_ASCII));
                 tryNext();
             }
         }

@@ -142,9 +142,16 @@ final class GatewayVenue implements AutoCloseable {
 
     /** The number of the newest event. */
     long eventSeq() {
+        return listEnd().eventSeq();
+    }
+
+    int rulesVersion() {
+        return listEnd().rulesVersion();
+    }
+
+    private ListEndDecoder listEnd() {
         return operate(session -> session.listing().begin(ListKind.NOTHING).requestPage())
-                .first(ListEndDecoder::new)
-                .eventSeq();
+                .first(ListEndDecoder::new);
     }
 
     @Override

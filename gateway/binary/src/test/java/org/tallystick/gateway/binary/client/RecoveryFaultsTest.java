@@ -21,9 +21,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.RestartPoint;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
@@ -31,9 +34,11 @@ import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.trading.Dialog;
+import org.tallystick.client.trading.Ending;
 import org.tallystick.client.trading.Trader;
 import org.tallystick.client.trading.TraderConfig;
 import org.tallystick.client.trading.TraderListener;
+import org.tallystick.client.trading.TradingException;
 import org.tallystick.client.transport.FeedQuestion;
 import org.tallystick.client.transport.FeedRoutes;
 import org.tallystick.client.transport.ReaderLink;
@@ -48,6 +53,7 @@ import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.binary.BinaryGateway;
 import org.tallystick.testing.Geneses;
 import org.tallystick.testing.Polling;
 
@@ -72,6 +78,7 @@ class RecoveryFaultsTest {
         private final ExchangeConnection connection;
         private final ExchangeSession session;
         private final List<String> lost = new ArrayList<>();
+        private long doubtful;
         private long next;
         private long fills;
         private long cumQty;
@@ -107,6 +114,11 @@ class RecoveryFaultsTest {
             lost.add(fromReportSeq + " to " + nextReportSeq);
         }
 
+        @Override
+        public void onFillsMayBeLost(long fromReportSeq, long nextReportSeq) {
+            doubtful += nextReportSeq - fromReportSeq;
+        }
+
         void await(BooleanSupplier condition) {
             Polling.await(() -> "report " + next + ", lost " + lost, condition, () -> {
                 if (connection.poll() == 0) {
@@ -116,9 +128,27 @@ class RecoveryFaultsTest {
         }
     }
 
+    private static final class Fills implements TraderListener {
+        private final List<String> heard = new ArrayList<>();
+
+        @Override
+        public void onFill(Dialog order, long price, long quantity) {
+            heard.add(quantity + " at " + price);
+        }
+
+        @Override
+        public void onFillsMayBeLost(String name, long fromReportSeq, long nextReportSeq) {
+            heard.add("missing");
+        }
+    }
+
     @BeforeEach
     void start() throws IOException {
-        venue = new GatewayVenue(folder, Geneses.withRing(RING_BYTES));
+        start(folder, Geneses.withRing(RING_BYTES));
+    }
+
+    private void start(Path home, GenesisParameters genesis) throws IOException {
+        venue = new GatewayVenue(home, genesis);
         sellerKey = venue.firm(KeyRole.TRADE);
         buyerKey = venue.firm(KeyRole.TRADE);
         buyer = new Desk(venue.admin.withKey(buyerKey), 1);
@@ -200,22 +230,121 @@ class RecoveryFaultsTest {
             }
         }
         buy(FILLS);
-        List<String> heard = new ArrayList<>();
-        TraderListener listener = new TraderListener() {
-            @Override
-            public void onFill(Dialog order, long price, long quantity) {
-                heard.add(quantity + " at " + price);
-            }
+        Fills fills = new Fills();
 
-            @Override
-            public void onFillsMayBeLost(String name, long fromReportSeq, long nextReportSeq) {
-                heard.add("missing");
-            }
-        };
+        Trader.connect(exchange, config.restartFrom(point), fills).close();
 
-        Trader.connect(exchange, config.restartFrom(point), listener).close();
+        assertEquals(Collections.nCopies(30 + FILLS, "1 at 100"), fills.heard);
+    }
 
-        assertEquals(Collections.nCopies(30 + FILLS, "1 at 100"), heard);
+    private long offer(Trader seller) {
+        return seller.place(seller.order(sellerKey.participant()).sell(1_000).limit(100))
+                .join()
+                .id();
+    }
+
+    private void restartFeed() {
+        venue.servers.set(0, venue.launchFeed(venue.feeds.get(0)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldLetNoRestartTradeWhileTheFeedProcessesAreDown(boolean isThroughGateway) {
+        ExchangeEndpoint exchange = (isThroughGateway ? venue.admin : venue.withFeeds()).withKey(sellerKey);
+        TraderConfig config = TraderConfig.of(sellerKey.participant(), "desk");
+        RestartPoint point;
+        try (Trader seller = Trader.connect(exchange, config)) {
+            offer(seller);
+            point = seller.restartPoint();
+        }
+        buy(100);
+        CloseHelper.closeAll(venue.servers);
+        Fills fills = new Fills();
+
+        try (ExchangeConnection connection = exchange.connect(sellerKey.participant(), new ConnectionListener() {})) {
+            ExchangeSession session = connection
+                    .recoveryTimeout(Duration.ofMillis(300))
+                    .openSession(SessionConfig.of(sellerKey.participant(), "desk"), new SessionListener() {})
+                    .restartFrom(point);
+            Polling.await(() -> session.isEnded() || session.isEstablished(), connection::poll);
+            assertEquals(RejectReason.HISTORY_LOST, session.endReason());
+            assertEquals(point, session.restartPoint());
+        }
+        TraderConfig impatient = config.restartFrom(point).timeout(Duration.ofMillis(300));
+        // On a busy machine, an attempt may time out before it has asked for the history.
+        Polling.await(() -> assertThrows(TradingException.class, () -> Trader.connect(exchange, impatient, fills))
+                .getMessage()
+                .contains("only a feed process keeps, and none answers"));
+        try (Trader patient = Trader.open(exchange, config.restartFrom(point), fills)) {
+            restartFeed();
+            patient.await(patient::isReady);
+        }
+
+        assertEquals(Collections.nCopies(100, "1 at 100"), fills.heard);
+    }
+
+    @Test
+    void shouldLetARunningTraderCancelWhileItsFillsWaitForAFeedProcess() {
+        BinaryGateway first = venue.launch(venue.certificate);
+        opened.add(first);
+        Fills fills = new Fills();
+        TraderConfig watching =
+                TraderConfig.of(sellerKey.participant(), "watch").wholeParticipant();
+        try (Trader seller = Trader.connect(
+                        venue.at(first.url(), venue.gateway.url()).withKey(sellerKey),
+                        TraderConfig.of(sellerKey.participant(), "desk"),
+                        fills);
+                Trader watcher = Trader.connect(venue.admin.withKey(sellerKey), watching)) {
+            long id = offer(seller);
+            first.close();
+            buy(100);
+            CloseHelper.closeAll(venue.servers);
+            seller.await(() -> !seller.isReady());
+
+            seller.cancel(id);
+            seller.await(() -> {
+                watcher.refresh().join();
+                return watcher.liveOrders().isEmpty();
+            });
+            assertEquals(List.of(), fills.heard);
+            restartFeed();
+
+            assertEquals(Ending.CANCELLED, seller.ended(id).join().ending());
+            assertEquals(Collections.nCopies(100, "1 at 100"), fills.heard);
+        }
+    }
+
+    /** Under version 4, a list leaves no trace, so the fills before it have no certain numbers. */
+    @Test
+    void shouldWarnOfTheFillsThatOlderRulesLeftWithoutNumbers() throws IOException {
+        stop();
+        opened.clear();
+        start(
+                Files.createDirectories(folder.resolve("old")),
+                Geneses.withRing(RING_BYTES).rulesVersion(4));
+        restAndLeave();
+        buy(2);
+        Desk lister = seller(4);
+        lister.await(lister.session::isEstablished);
+        buy(3);
+        lister.await(() -> lister.session.listing().begin(ListKind.NOTHING).requestPage() > 0);
+        lister.await(() -> lister.next == 8);
+        lister.session.terminate();
+        lister.await(() -> lister.session.endReason() != null);
+        buy(100);
+        try (ExchangeConnection operator = venue.admin.connect("OPERATOR", new ConnectionListener() {})) {
+            Polling.await(() -> venue.rulesVersion() == 5, () -> {
+                operator.sendRulesUpgrade(5);
+                operator.poll();
+            });
+        }
+
+        Desk seller = seller(2);
+        seller.await(() -> seller.next == 108);
+
+        assertEquals(102, seller.fills);
+        assertEquals(List.of("4 to 8"), seller.lost);
+        assertEquals(4, seller.doubtful);
     }
 
     @Test
