@@ -60,6 +60,25 @@ class RouterShardsTest {
     }
 
     @Test
+    void shouldGiveNoListThatLacksAShardUnlessAsked() {
+        List<SteppedShard> both = new SteppedShards(2).shards;
+        both.get(1).stop();
+        try (Router router = new Router(new TraderListener() {})) {
+            router.addShards(
+                    List.of(new Shard(0, both.get(0)), new Shard(1, both.get(1))), TraderConfig.of("ANN", "desk"));
+            router.await(() -> router.isReady("shard-0"));
+
+            for (Executable list : List.<Executable>of(
+                    router::liveOrders, router::alerts, router::instruments, () -> router.await(router.refresh()))) {
+                refusal(list, "incomplete", "shard-1", "allowPartialLists()");
+            }
+            assertEquals(List.of("shard-1"), router.cancelAll().venuesAway());
+            router.allowPartialLists().refresh().join();
+            assertEquals(List.of(), router.liveOrders());
+        }
+    }
+
+    @Test
     void shouldFollowAnInstrumentToAnotherShard() {
         try (var first = EmbeddedExchange.launch(CONFIG);
                 var second = EmbeddedExchange.launch(CONFIG)) {

@@ -96,6 +96,15 @@ public final class Router extends Trader {
         return this;
     }
 
+    /**
+     * Lets {@link #liveOrders}, {@link #alerts} and {@link #instruments} leave out a venue that has never answered, and
+     * {@link #refresh} one that is down. By default, such a venue is a {@link TradingException}.
+     */
+    public Router allowPartialLists() {
+        allowsPartialLists = true;
+        return this;
+    }
+
     /** The number of the shard that has this instrument. */
     public int shardOf(String symbol) {
         VenueSession shard = routes().ofSymbol(symbol);

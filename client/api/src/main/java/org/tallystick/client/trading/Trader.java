@@ -65,6 +65,9 @@ public sealed class Trader implements AutoCloseable permits Router {
     /** A refusal is then thrown, not told. */
     boolean isConnecting;
 
+    /** Whether lists and {@link #refresh} may leave out a venue. */
+    boolean allowsPartialLists;
+
     Trader(TraderListener listener) {
         callbacks = new Callbacks(listener);
         loop = new PollLoop(this);
@@ -121,9 +124,24 @@ public sealed class Trader implements AutoCloseable permits Router {
 
     /** As of the last connect or {@link #refresh}, or the last change that the trader has noticed. */
     public final List<Tradable> instruments() {
-        return Stream.of(venues)
+        return listedVenues()
                 .flatMap(venue -> venue.catalogue.instruments.all().stream())
                 .toList();
+    }
+
+    /** Throws if a list would lack a venue. A listener gets what is known so far, because venues answer one by one. */
+    private Stream<VenueSession> listedVenues() {
+        for (VenueSession venue : venues) {
+            if (venues.length > 1 && !venue.hasBeenReady() && !allowsPartialLists && !loop.isInCallback()) {
+                throw leftOut(venue);
+            }
+        }
+        return Stream.of(venues);
+    }
+
+    private static TradingException leftOut(VenueSession venue) {
+        return new TradingException("the list would be incomplete: " + venue.state()
+                + ". To get the other venues' part, call allowPartialLists()");
     }
 
     /** An unknown symbol is an {@link IllegalArgumentException}, also for an order or an alert. Over shards, see {@link Router}. */
@@ -168,13 +186,15 @@ public sealed class Trader implements AutoCloseable permits Router {
         return venues[0].restartPoint();
     }
 
-    /** Reads instruments, accounts, alerts and live orders again. A router leaves out the venues that are down. */
+    /** Reads instruments, accounts, alerts and live orders again. If a venue of a router is down, the others are read, and the future fails. */
     public final CompletableFuture<Void> refresh() {
         CompletableFuture<Void> all = newFuture();
         all.complete(null);
         for (VenueSession venue : venues) {
             if (venues.length == 1 || venue.isReady()) {
                 all = all.runAfterBoth(venue.refresh(), () -> {});
+            } else if (!allowsPartialLists) {
+                all = all.runAfterBoth(CompletableFuture.failedFuture(leftOut(venue)), () -> {});
             }
         }
         return all;
@@ -283,8 +303,10 @@ public sealed class Trader implements AutoCloseable permits Router {
 
     /** Cancels the live orders that match. */
     public final CancelGroup cancelAll(Predicate<Dialog> selection) {
-        return cancelEach(
-                liveOrders().stream().filter(selection).mapToLong(Dialog::id).toArray());
+        return cancelEach(ordersAt(Stream.of(venues))
+                .filter(selection)
+                .mapToLong(Dialog::id)
+                .toArray());
     }
 
     /**
@@ -351,9 +373,11 @@ public sealed class Trader implements AutoCloseable permits Router {
 
     /** The dialogs that have not ended, unacknowledged ones included; {@linkplain Dialog#keep kept}, like those of futures. */
     public final List<Dialog> liveOrders() {
-        return Stream.of(venues)
-                .<Dialog>flatMap(venue -> venue.dialogs.live(order -> !order.isHidden).stream())
-                .toList();
+        return ordersAt(listedVenues()).toList();
+    }
+
+    private static Stream<Dialog> ordersAt(Stream<VenueSession> some) {
+        return some.flatMap(venue -> venue.dialogs.live(order -> !order.isHidden).stream());
     }
 
     /** How many requests are held or unanswered. */
@@ -388,7 +412,7 @@ public sealed class Trader implements AutoCloseable permits Router {
 
     /** The alerts that wait. */
     public final List<PriceAlert> alerts() {
-        return Stream.of(venues).flatMap(venue -> venue.alerts.all().stream()).toList();
+        return listedVenues().flatMap(venue -> venue.alerts.all().stream()).toList();
     }
 
     /**
