@@ -127,7 +127,9 @@ def test_an_amount_funds_each_currency(flow, tmp_path):
     (tmp_path / "instruments.csv").write_text(
         "symbol,price_decimals,tick_size,qty_decimals,lot_size,currency\nABC,2,0.25,0,1,EUR\nXYZ,2,0.25,0,1,USD\n"
     )
-    with pytest.warns(UserWarning, match="only the instruments in EUR"), Backtest(market, cash=10_000) as test:
+    with pytest.raises(ValueError, match="trades in EUR, USD: choose the currency"):
+        Backtest(market, cash=10_000)
+    with Backtest(market, cash=10_000, currency="EUR") as test:
         assert {each.currency: each.balance for each in test.client.balances()} == {"EUR": 10_000, "USD": 10_000}
 
 
@@ -288,6 +290,7 @@ def test_names_bad_input(flow, tmp_path):
         with pytest.warns(UserWarning, match="row 4 of the flow is rejected with PRICE_OFF_TICK") as caught:
             test.step()
         assert caught[0].filename == __file__
+        assert test.result().warnings == test.warnings == (str(caught[0].message),)
         assert list(test.result().report().position) == [0, 0, 0]
     with pytest.raises(BacktestFailed, match="closed"):
         test.step()

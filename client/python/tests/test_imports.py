@@ -38,3 +38,19 @@ def test_a_bad_file_raises_with_its_row(levels, tmp_path):
     rates.write_text("1704067200000,8,0.0001\n1704067200000,8,0.0002\n")
     with pytest.raises(ImportFailed, match=r"rates\.csv row 2: a second funding"):
         import_flow(levels, tmp_path / "btc.csv", format="binance", funding=rates)
+
+
+def test_contracts_of_unknown_size_need_a_multiplier(tmp_path):
+    levels = tmp_path / "okx.csv"
+    levels.write_text(
+        "exchange,symbol,timestamp,is_snapshot,side,price,amount\n"
+        "okex-swap,BTC-USDT-SWAP,1767603600000000,true,ask,64000.2,420\n"
+    )
+    with pytest.warns(UserWarning, match="contracts, not coins"):
+        flow = import_flow(levels, tmp_path / "btc.csv", format="tardis")
+    with pytest.raises(BacktestFailed, match="--multiplier BTC-USDT-SWAP=SIZE"):
+        Backtest(flow)
+    with Backtest(flow, multiplier="0.01") as test:
+        test.step(2)
+        test.client.buy("BTC-USDT-SWAP", 1)
+        assert test.result().turnover == Decimal("640.002")

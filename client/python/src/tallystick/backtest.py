@@ -5,7 +5,7 @@ from __future__ import annotations
 import itertools
 import json
 import os
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass
 from datetime import timedelta
@@ -118,7 +118,7 @@ class Backtest:
             market = json.loads(paper.round_trip("HELLO")[0])
             if market["cluster"]:
                 paper.server()
-            self._currency = _choose(currency, market["currencies"], market.get("assets", True), paper.warn)
+            self._currency = _choose(currency, market["currencies"])
             self._queue_model: str | None = market.get("queue_model")
             new_id = map("backtest-{}".format, itertools.count(1)).__next__
             self.client: Client = parts.enter_context(PaperClient(paper, new_id))
@@ -148,7 +148,7 @@ class Backtest:
 
     @property
     def warnings(self) -> tuple[str, ...]:
-        """The warnings of the flow's import, and of the backtest so far."""
+        """The warnings so far, such as of ignored columns and rejected rows."""
         return tuple(self._paper.warnings)
 
     def step(self, rows: int | None = None, *, until: Time | None = None) -> Step:
@@ -223,12 +223,9 @@ def _latency(stated: object) -> list[str]:
     return []
 
 
-def _choose(currency: str | None, known: list[str], has_assets: bool, warn: Callable[[str], None]) -> str | None:
+def _choose(currency: str | None, known: list[str]) -> str | None:
     if currency is not None and currency not in known:
         raise ValueError(f"nothing is traded in {currency}; the flow has {', '.join(known) or 'no currency'}")
     if currency is None and len(known) > 1:
-        problem = f"the flow trades in {', '.join(known)}: choose the currency of the profit"
-        if has_assets:
-            raise ValueError(problem)
-        warn(f"{problem}. Profit and fees now count only the instruments in {known[0]}")
+        raise ValueError(f"the flow trades in {', '.join(known)}: choose the currency of the profit with currency=")
     return currency or next(iter(known), None)

@@ -65,11 +65,6 @@ class PaperProcess:
         self._spinner = Spinner(self._output)
         self.close = weakref.finalize(self, _stop, self._process, self._errors, os.getpid())
 
-    def warn(self, text: str) -> None:
-        """Warns, and keeps the text for the result."""
-        self.warnings.append(text)
-        warn(text)
-
     def queue(self, request: str) -> None:
         with self._lock:
             self._queued.append(request)
@@ -128,7 +123,8 @@ class PaperProcess:
             if label == "progress":
                 self._on_progress(answers[0])
             elif label == "warning":
-                self.warn(answers[0])
+                self.warnings.append(answers[0])
+                warn(answers[0])
             else:
                 # Java has printed it, or its caller was interrupted, as in a notebook.
                 log.info("tally paper: %s", label)
@@ -150,11 +146,6 @@ def warn(text: str) -> None:
     while frame.f_back and frame.f_globals.get("__package__") == __package__:
         level, frame = level + 1, frame.f_back
     warnings.warn(text, stacklevel=level)
-
-
-def labelled(warning: str) -> str:
-    """Returns a warning as a line among other output. A warning of the import has its label already."""
-    return warning if warning.startswith("import warning: ") else f"warning: {warning}"
 
 
 def _lines(errors: IO[bytes]) -> list[str]:

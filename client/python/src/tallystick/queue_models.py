@@ -7,7 +7,6 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 from .backtest import QUEUE_MODELS, Backtest
-from .paper import labelled
 from .result import Result
 
 if TYPE_CHECKING:
@@ -15,23 +14,15 @@ if TYPE_CHECKING:
 
 
 class QueueRange(dict[str, Result]):
-    """The results by queue model. It prints as a table with a column for each, and then the warnings."""
+    """The results by queue model. It prints as a table with a column for each."""
 
     def _figures(self) -> dict[str, dict[str, Any]]:
-        return {
-            model: {name: each for name, each in result.summary().items() if name != "warnings"}
-            for model, result in self.items()
-        }
-
-    def _warnings(self) -> list[str]:
-        return list(dict.fromkeys(text for result in self.values() for text in result.warnings))
+        return {model: result.summary() for model, result in self.items()}
 
     def to_pandas(self) -> pandas.DataFrame:
         import pandas
 
-        table = pandas.DataFrame(self._figures()).drop("queue_model").astype(float)
-        table.attrs["warnings"] = self._warnings()
-        return table
+        return pandas.DataFrame(self._figures()).drop("queue_model").astype(float)
 
     def __repr__(self) -> str:
         rows: dict[str, str] = {}
@@ -39,7 +30,7 @@ class QueueRange(dict[str, Result]):
             texts = {name: f"{each:.3f}" if isinstance(each, float) else str(each) for name, each in figures.items()}
             width = max(map(len, texts.values())) + 2
             rows = {name: rows.get(name, f"{name:15}") + text.rjust(width) for name, text in texts.items()}
-        return "\n".join([*rows.values(), *map(labelled, self._warnings())])
+        return "\n".join(rows.values())
 
 
 def queue_range(flow: str | os.PathLike[str], strategy: Callable[[Backtest], object], **arguments: Any) -> QueueRange:

@@ -5,14 +5,12 @@ from __future__ import annotations
 import json
 import math
 import os
-import textwrap
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from .models import Fill
-from .paper import labelled
 from .rows import Rows
 from .sharpe import Sharpe
 
@@ -27,10 +25,6 @@ if TYPE_CHECKING:
 
 _LONGEST_HORIZON_SECONDS = 365 * 86_400
 _TOTALS = ("turnover", "funding")
-_WARNINGS_DRAWN = 8
-_WARNING_COLUMNS = 140
-_WARNING_LINES = 5
-_LINE_INCHES = 0.14
 
 
 class Captions(NamedTuple):
@@ -40,7 +34,6 @@ class Captions(NamedTuple):
     queue_model: str | None
     sharpe: Sharpe
     turnover: Decimal
-    warnings: Sequence[str]
 
 
 class Report:
@@ -131,11 +124,7 @@ class Report:
             raise ImportError("a plot needs matplotlib: pip install matplotlib") from error
         with rc_context({"date.converter": "concise", "axes.grid": True, "grid.alpha": 0.3, "lines.linewidth": 1}):
             figure = pyplot.figure() if file is None else figures.Figure()
-            lines = _warning_lines(captions.warnings)
-            figure.set(size_inches=(10, 9 + _LINE_INCHES * len(lines)), layout_engine="constrained")
-            if lines:
-                text = _plain("\n".join(lines))
-                figure.supxlabel(text, x=0.01, ha="left", color="darkred", family="monospace", fontsize=8)
+            figure.set(size_inches=(10, 9), layout_engine="constrained")
             self._draw(figure, captions)
         if file is not None:
             figure.savefig(file)
@@ -175,16 +164,6 @@ class Report:
             axes[name].set_title(title, loc="left")
         for name in "FR":
             axes[name].tick_params("x", labelrotation=45)
-
-
-def _warning_lines(warnings: Sequence[str]) -> list[str]:
-    texts = [labelled(each) for each in warnings[:_WARNINGS_DRAWN]]
-    if len(warnings) > len(texts):
-        texts.append(f"and {len(warnings) - len(texts)} more in the result's warnings")
-    wrapper = textwrap.TextWrapper(
-        _WARNING_COLUMNS, subsequent_indent="  ", break_on_hyphens=False, max_lines=_WARNING_LINES
-    )
-    return [line for text in texts for line in wrapper.wrap(text)]
 
 
 def _plain(name: str) -> str:

@@ -12,7 +12,7 @@ from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
 from .models import Fill
-from .paper import decode, warn
+from .paper import decode
 from .rows import Rows
 from .sharpe import Sharpe, period_of, sharpe_so_far
 from .steps import Step, StepLog, step_of
@@ -62,7 +62,7 @@ class Result:
     queue_model: str | None = None
     """What estimated the places in the queues of price levels. None for single orders, where they are exact."""
     warnings: tuple[str, ...] = field(default=(), compare=False)
-    """The warnings of the flow's import and of the backtest. They name files, so equal results may differ in them."""
+    """The backtest's warnings. They name files, so equal results may differ in them."""
 
     if not TYPE_CHECKING:
 
@@ -112,15 +112,14 @@ class Result:
         yield from sharpe_so_far(self._steps(), period_of(seconds, duration))
 
     def summary(self) -> dict[str, Any]:
-        """Returns the main figures by name, and a list of `warnings` if there are any."""
+        """Returns the main figures by name."""
         names = "queue_model", "profit", "fees", "funding", "turnover", "max_drawdown", "orders", "fill_rate"
         sharpe = self.sharpe()
-        figures = {name: getattr(self, name) for name in names} | {
+        return {name: getattr(self, name) for name in names} | {
             "fills": len(self.fills),
             "sharpe": sharpe.ratio,
             "sharpe_period_s": round(sharpe.period.total_seconds()),
         }
-        return figures | ({"warnings": list(self.warnings)} if self.warnings else {})
 
     def markouts(self, seconds: Sequence[float] = _HORIZONS) -> pandas.DataFrame:
         """Returns the fills, each with how far the recorded mid price was in its favour so many seconds later.
@@ -135,21 +134,17 @@ class Result:
         """Returns a row for each step: profit, fees, drawdown, fill rate, position, drift and mean mark-outs so far.
 
         With several instruments, the last three have a column for each, such as position_ABC. Turnover, funding and the
-        Sharpe ratio so far follow. The result's warnings are issued again, and are in `attrs["warnings"]`.
+        Sharpe ratio so far follow.
         """
         from .report import Report
 
-        table = Report(self._lines(), self.fills, seconds).table(self._sharpes(sharpe_seconds))
-        table.attrs["warnings"] = list(self.warnings)
-        for text in self.warnings:
-            warn(text)
-        return table
+        return Report(self._lines(), self.fills, seconds).table(self._sharpes(sharpe_seconds))
 
     def plot(self, file: str | os.PathLike[str] | None = None, seconds: Sequence[float] = _HORIZONS) -> Figure:
-        """Draws the report and the warnings. Without a file to save it in, pyplot or the notebook shows it."""
+        """Draws the report. Without a file to save it in, pyplot or the notebook shows it."""
         from .report import Captions, Report
 
-        captions = Captions(self.currency, self.queue_model, self.sharpe(), self.turnover, self.warnings)
+        captions = Captions(self.currency, self.queue_model, self.sharpe(), self.turnover)
         return Report(self._lines(), self.fills, seconds).plot(file, captions)
 
 

@@ -26,8 +26,9 @@ final class BacktestSteps {
     private final PaperRows rows;
     private final List<ReplicaBook> books;
     private final Set<String> currencies = new LinkedHashSet<>();
+
+    /** Null if the flow has several, and none was chosen. */
     private final String currency;
-    private final boolean hasAssets;
 
     /** Fills and rejections stay until Python confirms them, since an interrupt may cost it a reply. */
     private final Deque<String> news = new ArrayDeque<>();
@@ -46,8 +47,7 @@ final class BacktestSteps {
         books.sort(Comparator.comparingInt(ReplicaBook::instrumentId));
         books.forEach(book -> currencies.add(account.currencyOf(book.instrumentId())));
         currencies.remove("");
-        hasAssets = flow.instruments().hasAssets();
-        currency = statedCurrency == null ? currencies.stream().findFirst().orElse("") : statedCurrency;
+        currency = statedCurrency == null && currencies.size() <= 1 ? String.join("", currencies) : statedCurrency;
         market.recording()
                 .onMid((id, timeNs, price) -> mids.begin('[')
                         .number(id)
@@ -61,7 +61,7 @@ final class BacktestSteps {
         books.forEach(book -> reply.text(book.symbol()));
         reply.end(']').name("currencies").begin('[');
         currencies.forEach(reply::text);
-        reply.end(']').name("assets").json(Boolean.toString(hasAssets));
+        reply.end(']');
         rows.flow().queueModel().ifPresent(model -> reply.name("queue_model").text(model.toString()));
         reply.name("cluster").json(Boolean.toString(isOnCluster)).end('}');
     }
@@ -71,7 +71,11 @@ final class BacktestSteps {
     }
 
     /** Writes three fields. Python parses the first at each step, and the others when they are needed. */
-    void write(long takenNews, boolean isResult) {
+    void write(long takenNews, boolean isResult) throws IOException {
+        if (currency == null) {
+            throw new IOException("the flow trades in " + String.join(", ", currencies)
+                    + ": choose the currency of the profit with --currency");
+        }
         for (; confirmedNews < takenNews; confirmedNews++) {
             news.remove();
         }

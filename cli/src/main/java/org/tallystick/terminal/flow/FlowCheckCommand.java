@@ -53,7 +53,6 @@ public final class FlowCheckCommand extends TallyCommand {
     public Integer call() throws IOException {
         Finding finding;
         List<String> ignored = new ArrayList<>();
-        List<String> importWarnings = new ArrayList<>();
         try (Progress progress = progress("checking", "bytes")) {
             finding = FileCheck.of(file, instruments, options.protection(), rules.stated(), new FlowRun.Listener() {
                 @Override
@@ -64,11 +63,6 @@ public final class FlowCheckCommand extends TallyCommand {
                 @Override
                 public void onWarning(String text) {
                     ignored.add(text.startsWith(file + ": ") ? text.substring((file + ": ").length()) : text);
-                }
-
-                @Override
-                public void onImportWarning(String text) {
-                    importWarnings.add(text);
                 }
             });
         }
@@ -90,7 +84,6 @@ public final class FlowCheckCommand extends TallyCommand {
         if (finding.format() != null) {
             say("to make a flow of it: tally flow import --format %s %s --out FLOW.csv", finding.format(), file);
         }
-        sayAll(importWarnings);
         list("warning", finding.warnings(), finding.warningCount());
         list("problem", finding.problems(), finding.problemCount());
         if (finding.problemCount() > 0 || isStrict && finding.warningCount() > 0) {

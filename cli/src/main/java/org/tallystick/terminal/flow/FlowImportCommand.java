@@ -51,7 +51,10 @@ import picocli.CommandLine.Parameters;
             "executed; executions of hidden orders are counted, not invented. docs/importers.md describes the",
             "conversion of every message. Price levels (tardis, binance) become one order each, an approximation."
         },
-        exitCodeList = {"0:done", "1:a file could not be read or written, or too few executions were reproduced"})
+        exitCodeList = {
+            "0:done",
+            "1:a file could not be read or written or is in doubt, or too few executions were reproduced"
+        })
 public final class FlowImportCommand extends TallyCommand {
     private static final int INSTRUMENTS_SHOWN = 20;
 
@@ -152,6 +155,14 @@ public final class FlowImportCommand extends TallyCommand {
     private RateUnit rateUnit;
 
     @Option(
+            names = "--rate-hours",
+            paramLabel = "N",
+            description =
+                    "tardis, binance: funding is continuous, and each rate of --funding is for N hours, such as 8."
+                            + " The flow pays each hour's share on the hour.")
+    private Integer rateHours;
+
+    @Option(
             names = "--trades-unit",
             paramLabel = "UNIT",
             description =
@@ -161,8 +172,8 @@ public final class FlowImportCommand extends TallyCommand {
     @Option(
             names = "--trust",
             paramLabel = "FILE",
-            description = "Accept this file of --trades, --orderbook, --funding, --marks or --index where it disagrees"
-                    + " with the book; can be repeated.")
+            description =
+                    "Import this file as it is, in spite of the doubts that would stop the import; can be repeated.")
     private List<Path> trusted = new ArrayList<>();
 
     @Option(
@@ -292,6 +303,7 @@ public final class FlowImportCommand extends TallyCommand {
         check(
                 tradesUnit == null || trades != null && !isChina,
                 "--trades-unit belongs to the --trades of --format tardis or binance");
+        check(rateHours == null || !funding.isEmpty(), "--rate-hours belongs to the files of --funding");
         return switch (format) {
             case lobster -> new LobsterImporter(file, orderbook, symbol(), date(), zone);
             case itch -> new ItchImporter(file, symbols, date(), zone);
@@ -306,7 +318,7 @@ public final class FlowImportCommand extends TallyCommand {
     }
 
     private Importer trusting(Importer importer) {
-        List<Path> given = Stream.of(Arrays.asList(trades, orderbook), funding, marks, index)
+        List<Path> given = Stream.of(Arrays.asList(file, trades, orderbook), funding, marks, index)
                 .flatMap(List::stream)
                 .filter(Objects::nonNull)
                 .map(path -> path.toAbsolutePath().normalize())
@@ -314,7 +326,8 @@ public final class FlowImportCommand extends TallyCommand {
         for (Path path : trusted) {
             check(
                     given.contains(path.toAbsolutePath().normalize()),
-                    "--trust " + path + " is not a file of --trades, --orderbook, --funding, --marks or --index");
+                    "--trust " + path
+                            + " is neither the imported file nor one of --trades, --orderbook, --funding, --marks or --index");
             importer.trusting(path);
         }
         return importer;
@@ -331,6 +344,9 @@ public final class FlowImportCommand extends TallyCommand {
                 .withTradesUnit(tradesUnit)
                 .withRateUnit(rateUnit)
                 .withZone(spec().commandLine().getParseResult().hasMatchedOption("--zone") ? zone : null);
+        if (rateHours != null) {
+            importer.withRateHours(rateHours);
+        }
         marks.forEach(path -> importer.with(Recorded.Kind.MARK, path));
         index.forEach(path -> importer.with(Recorded.Kind.INDEX, path));
         funding.forEach(path -> importer.with(Recorded.Kind.FUNDING, path));

@@ -22,7 +22,6 @@ import org.tallystick.flow.Instruments;
 import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.JsonFile;
 import org.tallystick.flow.imports.FileCheck;
-import org.tallystick.flow.imports.FlowImport;
 import org.tallystick.flow.report.ClearingReport;
 import org.tallystick.flow.report.Liquidations;
 import org.tallystick.flow.run.ClusterAccess;
@@ -146,7 +145,6 @@ public final class FlowRunCommand extends TallyCommand {
         FlowRun run = new FlowRun(flow, instruments.of(flow), out, depth, options.protection(), rules.stated());
         Instruments defined = InstrumentsFile.read(run.instruments());
         options.warnOfPriceBands(run.instruments(), defined, this::warn);
-        FlowImport.warningsOf(defined).forEach(this::warn);
         List<String> refusals = new ArrayList<>();
         RunSummary summary;
         List<String> idleAccounts = new ArrayList<>();

@@ -164,6 +164,7 @@ public final class PaperCommand extends TallyCommand {
                 flow.queueModel(queueModel);
             }
             checked("", () -> money.fund(flow));
+            flow.checkMoney(backtest.isOn());
             if (flow.instruments().hasAssets() && !money.hasCash()) {
                 warnings.accept(
                         "the flow has assets, but the paper accounts have no money: give them some with --cash");

@@ -7,13 +7,11 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.tallystick.flow.paper.PaperFlow;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.shell.Typed;
 
@@ -120,24 +118,22 @@ final class OtherKindsTest {
         String levels = file("exchange,symbol,timestamp,is_snapshot,side,price,amount/" + venue + "," + symbol
                 + ",1704067200000,true,bid,1,1/");
         assertSays(ExitCodes.DONE, "an approximation", importing("tardis", levels));
-        List<String> lines = new ArrayList<>(said.toString().lines().toList());
-
-        PaperFlow.of(folder.resolve("out.csv"), folder.resolve("out.instruments.csv"), lines::add)
-                .close();
-
         assertEquals(
-                2 * count,
-                lines.stream().filter(line -> line.contains("inverse contract")).count(),
-                lines::toString);
+                count,
+                said.toString()
+                        .lines()
+                        .filter(line -> line.contains("inverse contract"))
+                        .count(),
+                said::toString);
     }
 
     @Test
-    void shouldRepeatTheWarningsOfAnImportWithoutFailing() throws IOException {
+    void shouldCheckAndRunContractsOfUnknownSizeButNotTradeThem() throws IOException {
         String levels = file("exchange,symbol,timestamp,is_snapshot,side,price,amount,note/"
                 + "okex-swap,BTC-USDT-SWAP,1704067200000,true,bid,1,1,/");
         String flow = folder.resolve("out.csv").toString();
         String instruments = folder.resolve("out.instruments.csv").toString();
-        String warning = "import warning: " + levels + ": BTC-USDT-SWAP: the venue counts contracts, not coins";
+        String warning = "BTC-USDT-SWAP: the venue counts contracts, not coins";
         assertSays(ExitCodes.DONE, "--multiplier BTC-USDT-SWAP=SIZE", importing("tardis", levels));
 
         for (String checked : List.of(levels, flow, instruments)) {
@@ -145,12 +141,22 @@ final class OtherKindsTest {
         }
         assertSays(
                 ExitCodes.DONE,
-                warning,
+                "rows",
                 "flow",
                 "run",
                 flow,
                 "--out",
                 folder.resolve("run").toString());
+        assertSays(ExitCodes.FAILED, "--multiplier BTC-USDT-SWAP=SIZE", "paper", flow, "--exit-at-end");
+    }
+
+    @Test
+    void shouldNotImportAFileOverItself() throws IOException {
+        Path levels = Files.writeString(
+                folder.resolve("out.csv"), "timestamp,side,update_type,price,qty\n1704067200000,b,set,1,1\n");
+
+        assertSays(ExitCodes.FAILED, "is the recorded file", importing("binance", levels.toString()));
+        assertEquals(2, Files.readAllLines(levels).size());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.tallystick.flow;
 
 import java.io.IOException;
+import java.util.List;
 
 /** A file that cannot be read; the message names the place, what was found and what was expected, in one line. */
 public final class FlowFormatException extends IOException {
@@ -22,6 +23,11 @@ public final class FlowFormatException extends IOException {
     /** A fault in a whole row, in the header or in the file. */
     public FlowFormatException(String file, long row, String problem) {
         this(file, row, problem, null);
+    }
+
+    /** Several faults, each of which names its place. */
+    public FlowFormatException(List<String> faults) {
+        super(String.join(". Also: ", faults));
     }
 
     FlowFormatException(String file, long row, String problem, Throwable cause) {

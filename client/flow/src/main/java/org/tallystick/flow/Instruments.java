@@ -5,10 +5,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.tallystick.codecs.InternalApi;
@@ -23,8 +21,6 @@ public final class Instruments {
     /** Those of an instrument whose whole depth was recorded. */
     public static final int ALL_LEVELS = Integer.MAX_VALUE;
 
-    static final String BETWEEN_WARNINGS = " | ";
-
     private static final int MAX_LINE_LENGTH = 1_000;
     private static final String CUT = "...";
     private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]+");
@@ -36,7 +32,7 @@ public final class Instruments {
     private final BitSet recordedPerpetuals = new BitSet();
     private boolean hasAssets;
     private final List<String> warnings = new ArrayList<>();
-    private final Set<String> importWarnings = new LinkedHashSet<>();
+    private final List<String> storedDoubts = new ArrayList<>();
     private final Map<Integer, String> unsizedSources = new HashMap<>();
     private List<String> ignoredColumns = List.of();
 
@@ -102,7 +98,12 @@ public final class Instruments {
         return priceLevels.getOrDefault(index, BY_ORDER);
     }
 
-    /** Sets that depth. */
+    /** Whether it is stated, for any instrument, that its orders are price levels, or that they are not. */
+    public boolean statesPriceLevels() {
+        return !priceLevels.isEmpty();
+    }
+
+    /** Sets the {@linkplain #priceLevels(int) depth} of an instrument. */
     public void priceLevels(int index, int depth) {
         priceLevels.put(index, depth);
     }
@@ -121,30 +122,19 @@ public final class Instruments {
     public Instruments recordedAs(Instruments others) {
         priceLevels.putAll(others.priceLevels);
         recordedPerpetuals.or(others.recordedPerpetuals);
-        importWarnings.addAll(others.importWarnings);
+        storedDoubts.addAll(others.storedDoubts);
         unsizedSources.putAll(others.unsizedSources);
         return this;
     }
 
-    /** The stored warnings of the import, without those that follow from the instruments. */
+    /** The doubts about the recorded data that their file stores in the column {@code import_warnings}. */
     @InternalApi
-    public List<String> importWarnings() {
-        return List.copyOf(importWarnings);
+    public List<String> storedDoubts() {
+        return List.copyOf(storedDoubts);
     }
 
-    /** Stores a warning of the import as one line, unless the text is blank or stored already. */
-    @InternalApi
-    public void addImportWarning(String text) {
-        String line = oneLine(text);
-        if (!line.isEmpty()) {
-            importWarnings.add(line);
-        }
-    }
-
-    /** Removes the stored warnings of the import. */
-    @InternalApi
-    public void clearImportWarnings() {
-        importWarnings.clear();
+    void addStoredDoubt(String text) {
+        storedDoubts.add(oneLine(text));
     }
 
     /** The recorded file that counts an instrument in contracts of unknown size; empty if no multiplier is missing. */
@@ -159,9 +149,9 @@ public final class Instruments {
         unsizedSources.put(index, oneLine(source));
     }
 
-    /** A stored warning cannot hold the separator, and control characters would reach a terminal or a backtest's pipe. */
+    /** Control characters of a stored text would reach a terminal. */
     private static String oneLine(String text) {
-        String line = CONTROLS.matcher(text).replaceAll(" ").replace(" |", "|").strip();
+        String line = CONTROLS.matcher(text).replaceAll(" ").strip();
         return line.codePointCount(0, line.length()) <= MAX_LINE_LENGTH
                 ? line
                 : line.substring(0, line.offsetByCodePoints(0, MAX_LINE_LENGTH - CUT.length())) + CUT;

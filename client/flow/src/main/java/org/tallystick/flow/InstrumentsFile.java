@@ -70,9 +70,8 @@ public final class InstrumentsFile {
     private static final int IMPORT_WARNINGS = NEEDS_MULTIPLIER + 1;
     private static final String ALL = "ALL";
 
-    private static final int MAX_WARNINGS = 100;
-    /** A character takes up to three bytes, so the row stays below {@link RowSplitter#MAX_ROW_LENGTH}. */
-    private static final int MAX_WARNINGS_LENGTH = 16_000;
+    /** The only stored warning that is no doubt about the data. */
+    private static final Pattern UNKNOWN_NAME = Pattern.compile(": unknown (column|key) \".*\" is ignored");
 
     private InstrumentsFile() {}
 
@@ -95,7 +94,9 @@ public final class InstrumentsFile {
                 String kind = kind(rows);
                 instruments.add(
                         "ASSET".equals(kind) ? asset(rows, symbol) : clearing.read(spec(rows, symbol, kind), kind));
-                instruments.priceLevels(instruments.count() - 1, priceLevels(rows));
+                if (!rows.isMissing(PRICE_LEVELS)) {
+                    instruments.priceLevels(instruments.count() - 1, priceLevels(rows));
+                }
                 readImportNotes(rows, instruments);
             }
             clearing.finish();
@@ -114,9 +115,6 @@ public final class InstrumentsFile {
     public static void write(Path file, Instruments instruments) throws IOException {
         List<List<String>> rows = new ArrayList<>();
         instruments.all().forEach(spec -> rows.add(fields(spec, instruments)));
-        if (!rows.isEmpty()) {
-            rows.get(0).set(IMPORT_WARNINGS, CsvText.field(bounded(instruments.importWarnings())));
-        }
         int[] used = IntStream.range(0, HEADERS.size())
                 .filter(column -> column < REQUIRED.size()
                         || rows.stream().anyMatch(row -> !row.get(column).isEmpty()))
@@ -129,26 +127,15 @@ public final class InstrumentsFile {
         Files.write(file, csv.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The warnings in one line, so that the file keeps one for each instrument. If some do not fit, the last counts them. */
-    private static String bounded(List<String> warnings) {
-        String text = String.join(Instruments.BETWEEN_WARNINGS, warnings);
-        int kept = Math.min(warnings.size(), MAX_WARNINGS);
-        for (boolean isOver = warnings.size() > kept; isOver || text.length() > MAX_WARNINGS_LENGTH; isOver = false) {
-            kept--;
-            text = String.join(Instruments.BETWEEN_WARNINGS, warnings.subList(0, kept)) + Instruments.BETWEEN_WARNINGS
-                    + "further warnings left out: " + (warnings.size() - kept);
-        }
-        return text;
-    }
-
     private static void readImportNotes(CsvRows rows, Instruments instruments) {
         if (!rows.isMissing(NEEDS_MULTIPLIER) && rows.isMissing(MULTIPLIER)) {
             instruments.needsMultiplier(instruments.count() - 1, rows.userText(NEEDS_MULTIPLIER));
         }
         if (!rows.isMissing(IMPORT_WARNINGS)) {
-            Pattern.compile(Instruments.BETWEEN_WARNINGS, Pattern.LITERAL)
-                    .splitAsStream(rows.userText(IMPORT_WARNINGS))
-                    .forEach(instruments::addImportWarning);
+            Stream.of(rows.userText(IMPORT_WARNINGS).split(" \\| "))
+                    .filter(text ->
+                            !text.isBlank() && !UNKNOWN_NAME.matcher(text).find())
+                    .forEach(instruments::addStoredDoubt);
         }
     }
 
@@ -240,9 +227,6 @@ public final class InstrumentsFile {
     }
 
     private static int priceLevels(CsvRows rows) throws FlowFormatException {
-        if (rows.isMissing(PRICE_LEVELS)) {
-            return Instruments.BY_ORDER;
-        }
         long depth =
                 ALL.equalsIgnoreCase(rows.text(PRICE_LEVELS)) ? Instruments.ALL_LEVELS : rows.wholeNumber(PRICE_LEVELS);
         if (depth < 0 || depth > Instruments.ALL_LEVELS) {

@@ -49,7 +49,7 @@ final class CoinbaseBookCheck {
     /** Reports the findings to the file. */
     void finish() {
         if (contradicting.count() > agreeing) {
-            file.warn(
+            file.doubt(
                     row,
                     "the order in row " + contradicting.first() + " of the log " + contradicting.detail()
                             + ". Messages that contradict the book: " + contradicting.count()

@@ -79,7 +79,7 @@ public final class CoinbaseImporter extends Importer {
     @Override
     protected void read(ImportedMarket into, FlowRun.Listener progress) throws IOException {
         market = into;
-        books = orderbook == null ? null : sideFile(orderbook, "--orderbook");
+        books = orderbook == null ? null : sideFile(orderbook);
         checkRegular(file);
         scan(progress);
         eachMessage(file, "importing", progress, log -> take(log.message));
@@ -170,7 +170,7 @@ public final class CoinbaseImporter extends Importer {
         return orderbook != null && book.isFrom(orderbook);
     }
 
-    /** Warns of a product that has no book within the sequence numbers of its messages. */
+    /** Doubts a product that has no book within the sequence numbers of its messages. */
     private void checkSequences() {
         boolean hasBook = false;
         for (CoinbaseProduct product : products.values()) {
@@ -179,14 +179,14 @@ public final class CoinbaseImporter extends Importer {
                     .orElse(null);
             hasBook |= nearest != null;
             if (nearest != null && isOfOrderbook(nearest.orders()) && distance(product, nearest) > 0) {
-                books.warn(
+                books.doubt(
                         nearest.orders().row,
                         "the book's sequence " + nearest.sequence() + " misses the messages of " + product.symbol
                                 + " by " + distance(product, nearest) + ": is it of another product or time?");
             }
         }
         if (!hasBook) {
-            books.warn(FlowFormatException.NO_ROW, "has no book with the orders of an imported product");
+            books.doubt(FlowFormatException.NO_ROW, "has no book with the orders of an imported product");
         }
     }
 

@@ -196,7 +196,6 @@ public final class FileCheck {
         long beginNs = 0;
         try (FlowReader reader = FlowReader.open(file, instruments)) {
             reader.warnTo(progress::onWarning);
-            FlowImport.repeatedWarnings(instruments).forEach(progress::onImportWarning);
             FlowRow row = new FlowRow();
             try (FlowWriter writer = FlowWriter.create(
                     understood, instruments, reader.accounts(), reader.commandColumns(), reader.columns())) {
@@ -300,14 +299,11 @@ public final class FileCheck {
         Path understood = scratch.resolve("instruments.csv");
         Instruments instruments = InstrumentsFile.read(file);
         instruments.warnings().forEach(progress::onWarning);
-        FlowImport.repeatedWarnings(instruments).forEach(progress::onImportWarning);
-        // A table of the first rows has no room for lines of text.
-        instruments.clearImportWarnings();
         InstrumentsFile.write(understood, instruments);
         String noRows = String.join(",", FlowColumn.headers(FlowColumn.REQUIRED)) + "\n";
         run(Files.writeString(scratch.resolve("flow.csv"), noRows), file, new InvalidNumbers(instruments));
         return new Finding(
-                "instruments of a flow",
+                withContracts("instruments of a flow", instruments),
                 null,
                 form,
                 instruments.ignoredColumns(),
@@ -335,11 +331,6 @@ public final class FileCheck {
                 rows = counts.rows();
                 Instruments instruments = InstrumentsFile.read(InstrumentsFile.beside(understood));
                 kind = withContracts(kind, instruments);
-                // The finding lists the unknown names.
-                FlowImport.repeatedWarnings(instruments).stream()
-                        .filter(warning -> counts.unknownNames.keySet().stream()
-                                .noneMatch(name -> warning.contains('"' + JsonLines.shown(name) + "\" is ignored")))
-                        .forEach(progress::onImportWarning);
                 counts.unknownNames.forEach((name, nearest) -> unknown.add(
                         JsonLines.shown(name) + (nearest.isEmpty() ? "" : " (did you mean " + nearest + "?)")));
             }
@@ -360,9 +351,9 @@ public final class FileCheck {
                 problems.count());
     }
 
-    /** Nothing is wrong with the file of an inverse contract, so a strict check passes it. */
+    /** Adds what would stop a backtest. A run needs no money, so even a strict check passes such a file. */
     private static String withContracts(String kind, Instruments instruments) {
-        return Stream.concat(Stream.of(kind), ContractKind.warnings(instruments).stream())
+        return Stream.concat(Stream.of(kind), ContractKind.doubts(instruments).stream())
                 .collect(Collectors.joining("; "));
     }
 

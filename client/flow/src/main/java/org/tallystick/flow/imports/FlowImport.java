@@ -12,10 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.tallystick.codecs.DecimalText;
-import org.tallystick.codecs.InternalApi;
 import org.tallystick.flow.CsvFile;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
@@ -28,7 +26,6 @@ import org.tallystick.flow.run.FlowRun;
 
 /** Makes a flow file and its instruments file from recorded market data, and can run them to see what comes out. */
 public final class FlowImport {
-    private static final String WARNING = "warning: ";
 
     private final Importer importer;
     private final Path source;
@@ -65,25 +62,30 @@ public final class FlowImport {
         }
     }
 
-    /** Leaves no half of a flow behind. */
+    /** The flow gets its name only when it is whole, so that not even a killed import leaves half of one. */
     private Summary run(Path log) throws IOException {
         Files.createDirectories(flow.toAbsolutePath().getParent());
-        boolean isDone = false;
+        if (Files.exists(flow) && !Files.isRegularFile(flow)) {
+            return write(flow, log);
+        }
+        Path draft = flow.resolveSibling(".unfinished-" + flow.getFileName());
+        if (Files.exists(flow) && Files.exists(source) && Files.isSameFile(flow, source)) {
+            throw new IOException(flow + " is the recorded file: give the flow another name");
+        }
         try {
-            Summary summary = write(log);
-            isDone = true;
+            Files.deleteIfExists(flow);
+            Summary summary = write(draft, log);
+            Files.move(draft, flow);
             return summary;
         } finally {
-            if (!isDone && Files.isRegularFile(flow)) {
-                Files.delete(flow);
-            }
+            Files.deleteIfExists(draft);
         }
     }
 
-    private Summary write(Path log) throws IOException {
+    private Summary write(Path rows, Path log) throws IOException {
         long beganNs = System.nanoTime();
         try (CsvFile executions = log == null ? null : new CsvFile(log, String.join(",", importer.executionColumns()));
-                ImportedMarket market = new ImportedMarket(flow, executions, importer.terms)) {
+                ImportedMarket market = new ImportedMarket(rows, executions, importer.terms)) {
             importer.readAndCheck(market, listener);
             if (market.counts.rows() == 0) {
                 String unknown = JsonLines.shown(String.join(", ", market.counts.unknownNames.keySet()));
@@ -94,7 +96,7 @@ public final class FlowImport {
                                 + (unknown.isEmpty() ? "" : "; unknown columns or keys: \"" + unknown + '"'));
             }
             Instruments concluded = market.instrumentsWithKinds();
-            noteWarnings(market, concluded);
+            noteContracts(market, concluded);
             InstrumentsFile.write(instruments, concluded);
             return new Summary(
                     flow.toString(),
@@ -108,32 +110,12 @@ public final class FlowImport {
         }
     }
 
-    /** The warnings about contracts are not stored as text, so that they end when an instrument is corrected. */
-    private void noteWarnings(ImportedMarket market, Instruments concluded) {
-        List<String> remarks = market.counts.remarks;
-        remarks.stream()
-                .filter(remark -> remark.startsWith(WARNING))
-                .forEach(remark -> concluded.addImportWarning(remark.substring(WARNING.length())));
+    /** The book of such contracts is right, so only a backtest stops on them. */
+    private void noteContracts(ImportedMarket market, Instruments concluded) {
         IntStream.range(0, concluded.count())
                 .filter(market.instruments::needsMultiplier)
                 .forEach(index -> concluded.needsMultiplier(index, source.toString()));
-        ContractKind.warnings(concluded).forEach(warning -> remarks.add(WARNING + warning));
-        ContractKind.multiplierWarnings(concluded).forEach(warning -> remarks.add(WARNING + warning));
-    }
-
-    /** All warnings of the import that still hold: of inverse and quanto contracts, then {@link #repeatedWarnings}. */
-    @InternalApi
-    public static List<String> warningsOf(Instruments imported) {
-        return Stream.concat(ContractKind.warnings(imported).stream(), repeatedWarnings(imported).stream())
-                .toList();
-    }
-
-    /** The warnings that only the import could know, each marked as coming from there. */
-    @InternalApi
-    public static List<String> repeatedWarnings(Instruments imported) {
-        return Stream.concat(ContractKind.multiplierWarnings(imported).stream(), imported.importWarnings().stream())
-                .map(warning -> "import " + WARNING + warning)
-                .toList();
+        ContractKind.doubts(concluded).forEach(doubt -> market.counts.remarks.add("warning: " + doubt));
     }
 
     /**

@@ -55,18 +55,17 @@ public abstract class Importer {
 
     /**
      * Accepts a file that goes with the book, such as that of trades, where the two disagree: the import leaves out no row
-     * for its time or price, and does not warn. Returns this importer.
+     * for its time or price, and no doubt stops it. Returns this importer.
      */
     public Importer trusting(Path sideFile) {
         trusted.add(sideFile.toAbsolutePath().normalize());
         return this;
     }
 
-    /** Begins the check of a file that goes with the book. The import reports the findings at its end. */
+    /** Begins the check of a file that goes with the book. Its doubts stop the import after the last row. */
     @InternalApi
-    protected final SideFile sideFile(Path path, String option) {
-        sideFiles.add(new SideFile(
-                path, option, trusted.contains(path.toAbsolutePath().normalize())));
+    protected final SideFile sideFile(Path path) {
+        sideFiles.add(new SideFile(path, trusted.contains(path.toAbsolutePath().normalize())));
         return sideFiles.get(sideFiles.size() - 1);
     }
 
@@ -74,6 +73,11 @@ public abstract class Importer {
         sideFiles.clear();
         read(market, progress);
         sideFiles.forEach(file -> file.addTo(market.counts));
+        List<String> doubts =
+                sideFiles.stream().flatMap(file -> file.doubts().stream()).toList();
+        if (!doubts.isEmpty()) {
+            throw new FlowFormatException(doubts);
+        }
     }
 
     /** Lets everything that was recorded happen to a market. */

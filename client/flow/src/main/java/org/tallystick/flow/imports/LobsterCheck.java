@@ -40,10 +40,10 @@ final class LobsterCheck {
         }
         hasEnded = !(message.isOfOrder() && message.count() > 1 ? nextChecked(message) : levels.next(message));
         if (hasEnded) {
-            file.warn(
+            file.doubt(
                     levels.row(),
                     "the file ends here, so the messages from row "
-                            + message.rows().row() + " on are imported without it");
+                            + message.rows().row() + " on have no levels");
         }
         return !hasEnded;
     }
@@ -114,7 +114,7 @@ final class LobsterCheck {
         if (agreeing == 0 && contradicting.count() >= FEWEST_TO_REJECT) {
             file.reject(contradicting.first(), contradicting.detail() + ", and no row fits its message" + cause);
         }
-        file.warn(contradicting, cause);
+        file.doubt(contradicting, cause);
     }
 
     private static String symbolAndDay(Path path) {

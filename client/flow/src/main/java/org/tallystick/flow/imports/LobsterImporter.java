@@ -36,9 +36,7 @@ public final class LobsterImporter extends Importer {
     protected void read(ImportedMarket market, FlowRun.Listener progress) throws IOException {
         market.defineStock(symbol, PRICE_DECIMALS);
         try (LobsterMessages message = new LobsterMessages(messages);
-                LobsterBook book = orderbook == null
-                        ? null
-                        : new LobsterBook(market, messages, sideFile(orderbook, "--orderbook"))) {
+                LobsterBook book = orderbook == null ? null : new LobsterBook(market, messages, sideFile(orderbook))) {
             while (message.next()) {
                 market.at(midnightNs + message.timeNs);
                 if (message.count() == 1) {

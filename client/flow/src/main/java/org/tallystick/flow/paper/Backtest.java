@@ -34,7 +34,6 @@ import org.tallystick.client.trading.TraderListener;
  */
 public final class Backtest implements AutoCloseable {
     private final SimulatedMarket market;
-    private final List<String> importWarnings;
     private final List<Seat> seats = new ArrayList<>();
 
     /** What traders have sent. It leaves when their code has returned or waits, so that no listener is entered twice. */
@@ -42,15 +41,18 @@ public final class Backtest implements AutoCloseable {
 
     private long comparedRows;
 
-    private Backtest(SimulatedMarket market, List<String> importWarnings) {
+    private Backtest(SimulatedMarket market) {
         this.market = market;
-        this.importWarnings = importWarnings;
         market.onNews(this::settle);
     }
 
-    /** Opens the market before the flow's first row. It closes the flow with itself. */
+    /**
+     * Opens the market before the flow's first row. It closes the flow with itself.
+     *
+     * @throws IOException also if the money would be wrong, as for an inverse contract or one of unknown size
+     */
     public static Backtest launch(PaperFlow flow, BacktestConfig config) throws IOException {
-        return new Backtest(SimulatedMarket.open(flow, config, null), flow.importWarnings());
+        return new Backtest(SimulatedMarket.open(flow, config, null));
     }
 
     /**
@@ -135,11 +137,6 @@ public final class Backtest implements AutoCloseable {
     /** The drift of each instrument in which a strategy has had an order. Each row counts as a step. */
     public List<Drift> drift() {
         return market.recording().drift();
-    }
-
-    /** The {@linkplain PaperFlow#importWarnings() warnings of the flow's import}, to be reported with the result. */
-    public List<String> importWarnings() {
-        return importWarnings;
     }
 
     /** Ends the market. Its traders hold nothing that has to be closed, and get no further calls. */

@@ -18,6 +18,7 @@ import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.flow.InstrumentSpec;
+import org.tallystick.flow.RowDetail.Recorded;
 
 /** A paper account of a backtest, as far as the exchange's responses have reached its strategy. */
 public final class BacktestAccount {
@@ -105,9 +106,12 @@ public final class BacktestAccount {
         }
     }
 
-    void payFunding(int instrumentId, BigDecimal perUnit) {
+    void payFunding(int instrumentId, Recorded funding) {
         Holding holding = holdings.get(instrumentId);
         if (holding != null) {
+            BigDecimal price =
+                    funding.price() == null ? flow.valuation.priceOf(holding.position.book()) : funding.price();
+            BigDecimal perUnit = price.multiply(funding.rate()).multiply(holding.multiplier);
             holding.funding = holding.funding.subtract(
                     perUnit.multiply(holding.position.quantity()).stripTrailingZeros());
         }

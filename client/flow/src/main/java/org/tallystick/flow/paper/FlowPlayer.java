@@ -71,10 +71,12 @@ public final class FlowPlayer implements AutoCloseable {
      * Gives a new exchange its genesis and the flow's instruments. The player begins paused, and closes the flow.
      *
      * @param clock {@code FLOW} for the times of the rows, {@code LOG} for the time of day
+     * @throws IOException also if the money of paper accounts would be wrong, as for an inverse contract
      */
     public static FlowPlayer open(ExchangeEndpoint exchange, PaperFlow flow, ClockMode clock) throws IOException {
         FlowPlayer player = null;
         try {
+            flow.checkMoney(flow.valuation.fundingPayer != null);
             player = new FlowPlayer(exchange, flow, clock);
             player.begin();
             return player;
@@ -89,7 +91,6 @@ public final class FlowPlayer implements AutoCloseable {
      * whole market. Call it before the first account.
      */
     public void modelQueues(MarketFeed feed, CatchUp catchUp) {
-        flow.warnOfUnmarkedLevels();
         if (flow.queueModel().isPresent()) {
             queues = new LevelQueues(flow, this, feed, catchUp);
         }
@@ -145,7 +146,6 @@ public final class FlowPlayer implements AutoCloseable {
 
     private void begin() throws IOException {
         FlowRules.check(flow.instruments, flow.rulesVersion);
-        flow.repeatImportWarnings();
         FlowRules.warnOfFixedMarks(flow.instruments, flow.rulesVersion, flow.warnings);
         implied = flow.implied == null ? new ImpliedRows(flow.instruments, FlowProtection.NONE) : flow.implied;
         implied.under(flow.rulesVersion);
@@ -233,6 +233,7 @@ public final class FlowPlayer implements AutoCloseable {
             sendRow();
         } else {
             queues.play(next, sender.anonymousAccountId());
+            queues.checkFills();
         }
         rowsPlayed++;
         rowTimeNs = next.timeNs;

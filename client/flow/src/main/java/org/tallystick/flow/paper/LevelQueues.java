@@ -3,10 +3,10 @@ package org.tallystick.flow.paper;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.LongHashSet;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.MarketListener;
 import org.tallystick.client.market.ReplicaBook;
@@ -42,12 +42,21 @@ final class LevelQueues implements MarketListener {
     private final MarketFeed feed;
     private final FlowPlayer.CatchUp catchUp;
     private final Int2ObjectHashMap<Market> markets = new Int2ObjectHashMap<>();
-    private final Set<String> warned = new HashSet<>();
+
+    /** The open paper orders that were placed beyond the recorded depth, where nothing is known of the queue. */
+    private final LongHashSet beyondDepth = new LongHashSet();
+
     private final List<ReplicaOrder> slices = new ArrayList<>();
     private long nextSliceId = FIRST_SLICE_ID;
     private int recordedAccountId;
     private boolean hasOddRow;
     private Level changed;
+
+    /** Why the paper fills cannot be right any more; null while they are. */
+    private String doubt;
+
+    /** The markets that have got a paper stop before any recorded trade, since the last row. */
+    private final List<Market> withStops = new ArrayList<>();
 
     private final class Market {
         final int id;
@@ -63,16 +72,13 @@ final class LevelQueues implements MarketListener {
 
         BigDecimal mid;
 
+        /** Whether the flow is known to have a trade that has not been played yet. */
+        boolean hasLaterTrade;
+
         Market(int index) {
             id = index + 1;
             spec = flow.instruments.get(index);
             depth = flow.instruments.priceLevels(index);
-        }
-
-        void warn(String text) {
-            if (warned.add(text)) {
-                flow.warnings.accept(spec.symbol() + text);
-            }
         }
     }
 
@@ -95,19 +101,47 @@ final class LevelQueues implements MarketListener {
 
     private void onPaperReport(ExecutionReportDecoder report) {
         Market market = markets.get(report.instrumentId());
-        if (market == null || report.execType() != ExecType.NEW && report.execType() != ExecType.REPLACED) {
+        if (market == null) {
             return;
         }
+        if (report.execType() == ExecType.NEW || report.execType() == ExecType.REPLACED) {
+            onPlaced(market, report);
+        } else if (report.execType() == ExecType.TRADE && beyondDepth.contains(report.orderId())) {
+            doubt = market.spec.symbol() + " is recorded to a depth of " + market.depth + " levels, and an order beyond"
+                    + " them was filled as if it were first in its queue. Import the whole depth, or accept that with"
+                    + " --queue-model optimistic";
+        } else if (report.leavesQty() == 0) {
+            beyondDepth.remove(report.orderId());
+        }
+    }
+
+    private void onPlaced(Market market, ExecutionReportDecoder report) {
         market.book = feed.market().book(market.id);
-        if (report.ordType() == OrdType.LIMIT
+        if (flow.model != QueueModel.OPTIMISTIC
+                && report.ordType() == OrdType.LIMIT
                 && market.recorded.isBeyond(market.depth, report.side(), report.price())) {
-            market.warn(" is recorded to a depth of " + market.depth
-                    + " levels. An order beyond them is first in its queue, and fills too early");
+            beyondDepth.add(report.orderId());
+        } else {
+            beyondDepth.remove(report.orderId());
         }
         boolean hasTrigger = !WITHOUT_TRIGGER.contains(report.ordType());
         if (hasTrigger && !report.flags().onMark() && !market.recorded.hasTraded()) {
-            market.warn(" has had no recorded trade, and only a trade triggers a stop."
-                    + " Import the trades, or trade with cash and trigger the stop on the mark price");
+            withStops.add(market);
+        }
+    }
+
+    /** Throws from the first doubt about the paper fills on. */
+    void checkFills() throws IOException {
+        while (doubt == null && !withStops.isEmpty()) {
+            Market market = withStops.remove(withStops.size() - 1);
+            market.hasLaterTrade = market.hasLaterTrade || flow.hasTrades(market.id - 1);
+            if (!market.hasLaterTrade) {
+                doubt = market.spec.symbol() + " has no recorded trades, and only a trade triggers a stop. Import them"
+                        + " with --trades, or trade with --cash and trigger the stop on the mark price";
+            }
+        }
+        if (doubt != null) {
+            throw new IOException(doubt);
         }
     }
 
@@ -124,6 +158,7 @@ final class LevelQueues implements MarketListener {
      * rows far from paper orders go without one.
      */
     void prepare(FlowRow row) throws IOException {
+        checkFills();
         Market market = markets.get(row.symbol() + 1);
         changed = market == null ? null : record(market, row);
         if (changed != null && market.book != null) {
@@ -166,8 +201,8 @@ final class LevelQueues implements MarketListener {
         Level level = market.recorded.apply(row);
         if (level == null && RecordedLevels.isOrder(row) && row.account == FlowRow.ANONYMOUS && !hasOddRow) {
             hasOddRow = true;
-            market.warn(
-                    " has price levels, but row " + row.number
+            flow.warnings.accept(
+                    market.spec.symbol() + " has price levels, but row " + row.number
                             + " of the flow neither updates one nor trades at the best. The queue model does not count such rows");
         } else if (level != null && market.recorded.hasMovedBest(level)) {
             market.mid = market.recorded.mid(market.spec.priceDecimals(), market.mid);

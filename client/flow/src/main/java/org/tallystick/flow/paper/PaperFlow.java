@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.tallystick.client.market.AccountPosition;
+import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.flow.FlowReader;
@@ -30,7 +31,6 @@ import org.tallystick.flow.imports.FileCheck;
 import org.tallystick.flow.imports.FlowImport;
 import org.tallystick.flow.imports.ImportTerms;
 import org.tallystick.flow.imports.Importer;
-import org.tallystick.flow.imports.internal.ContractKind;
 import org.tallystick.flow.run.FlowProtection;
 import org.tallystick.flow.run.ImpliedRows;
 
@@ -59,6 +59,9 @@ public final class PaperFlow implements Closeable {
 
     private UnmarkedLevels unmarked = UnmarkedLevels.NO;
 
+    /** Null for generated rows. */
+    private Path file;
+
     int rulesVersion = MessageLimits.MAX_RULES_VERSION;
 
     private PaperFlow(Instruments instruments, NameTable accounts, Rows rows, Closeable source) {
@@ -86,14 +89,15 @@ public final class PaperFlow implements Closeable {
     public static PaperFlow of(Path flow, Path instrumentsFile, Consumer<String> warnings) throws IOException {
         FileCheck.checkIsFlow(flow);
         Instruments instruments = InstrumentsFile.read(instrumentsFile);
-        UnmarkedLevels unmarked = hasLevels(instruments) ? UnmarkedLevels.NO : UnmarkedLevels.in(flow, instruments);
+        UnmarkedLevels unmarked =
+                instruments.statesPriceLevels() ? UnmarkedLevels.NO : UnmarkedLevels.in(flow, instruments);
         FlowReader reader = FlowReader.open(flow, instruments);
         reader.warnTo(warnings);
-        ContractKind.warnings(instruments).forEach(warnings);
         PaperFlow opened = new PaperFlow(instruments, reader.accounts(), reader::read, reader::close);
         opened.warnings = warnings;
         opened.progress = () -> reader.fileLength() > 0 ? (double) reader.bytesRead() / reader.fileLength() : 0;
         opened.unmarked = unmarked;
+        opened.file = flow;
         return unmarked == UnmarkedLevels.CERTAIN ? opened.queueModel(opened.model) : opened;
     }
 
@@ -120,10 +124,31 @@ public final class PaperFlow implements Closeable {
         return hasLevels(instruments) ? Optional.of(model) : Optional.empty();
     }
 
-    void warnOfUnmarkedLevels() {
+    /** Throws, with cause and remedy, if the money of paper accounts would be wrong. A player calls it before the first row. */
+    @InternalApi
+    public void checkMoney(boolean isBacktest) throws IOException {
+        MoneyCheck.check(instruments, clearing != null, isBacktest);
         if (unmarked == UnmarkedLevels.LIKELY) {
-            warnings.accept("the flow looks like price levels from an earlier import, but is too short to be sure."
-                    + " If it is, resting orders fill too early: import it again, or choose a queue model");
+            throw new IOException(
+                    "the flow looks like price levels, but is too short to be sure. If it is, choose a"
+                            + " --queue-model; if it has single orders, give its instruments file a column price_levels with 0");
+        }
+    }
+
+    /** Whether an instrument has a trade anywhere in the flow; false if its rows cannot be read again. */
+    boolean hasTrades(int index) throws IOException {
+        if (file == null || !Files.isRegularFile(file)) {
+            return false;
+        }
+        try (FlowReader reader = FlowReader.open(file, instruments)) {
+            reader.warnTo(warning -> {});
+            FlowRow row = new FlowRow();
+            while (reader.read(row)) {
+                if (row.instrument == index && RecordedLevels.isTrade(row)) {
+                    return true;
+                }
+            }
+            return false;
         }
     }
 
@@ -154,10 +179,12 @@ public final class PaperFlow implements Closeable {
             Path file = folder.resolve("flow.csv.gz");
             new FlowImport(importer, source, file, (stage, done, total) -> {}).run();
             PaperFlow flow = of(file);
-            return new PaperFlow(flow.instruments, flow.accounts, flow.rows, () -> {
+            PaperFlow imported = new PaperFlow(flow.instruments, flow.accounts, flow.rows, () -> {
                 CloseHelper.quietClose(flow);
                 IoUtil.delete(folder.toFile(), true);
             });
+            imported.file = file;
+            return imported;
         } catch (IOException | RuntimeException e) {
             IoUtil.delete(folder.toFile(), true);
             throw e;
@@ -198,19 +225,6 @@ public final class PaperFlow implements Closeable {
                 .filter(index -> valueOf(multipliers, instruments.get(index).symbol(), null) != null)
                 .forEach(index -> instruments.needsMultiplier(index, ""));
         return this;
-    }
-
-    /**
-     * The warnings of the flow's import that still hold: a multiplier from {@link #contracts} ends the warning that asks
-     * for one. The receiver of warnings has had each of them once before the first row is played.
-     */
-    public List<String> importWarnings() {
-        return FlowImport.warningsOf(instruments);
-    }
-
-    /** Not done on opening, since {@link #contracts} may still give a missing multiplier. */
-    void repeatImportWarnings() {
-        FlowImport.repeatedWarnings(instruments).forEach(warnings);
     }
 
     void checkSymbols(Map<String, ?> values) {

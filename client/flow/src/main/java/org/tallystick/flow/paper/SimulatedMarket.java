@@ -108,6 +108,7 @@ public final class SimulatedMarket implements AutoCloseable {
     }
 
     private void begin() throws IOException {
+        flow.valuation.fundingPayer = (funding, id) -> accounts.values().forEach(each -> each.payFunding(id, funding));
         player = FlowPlayer.open(exchange, flow, ClockMode.FLOW);
         timeline.nowNs = player.rowTimeNs();
         if (engine == null) {
@@ -125,15 +126,14 @@ public final class SimulatedMarket implements AutoCloseable {
         recording = new Recording(player, flow.warnings);
         player.modelQueues(present, this::sync);
         flow.valuation.responses = timeline.response;
-        flow.valuation.fundingPayer = (owed, id) -> accounts.values().forEach(account -> account.payFunding(id, owed));
         flow.valuation.lastPrices = book -> recording.lastPrice(book, paperAccounts::contains);
         syncAtOnce();
         if (config.endsAsRecorded) {
             ends = new RecordedEnds(recording.feed, present, player.sessionId(), flow);
         }
         if (config.delays.misses(nowNs())) {
-            flow.warnings.accept("the latency file has no rows near the flow's start, " + EngineTime.text(nowNs())
-                    + ", so its nearest row holds");
+            throw new IOException("the latency file has no rows near the flow's start, " + EngineTime.text(nowNs())
+                    + ": correct its times, or give constant delays (--latency-ns, or a Latency)");
         }
     }
 

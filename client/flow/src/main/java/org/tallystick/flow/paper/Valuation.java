@@ -20,13 +20,12 @@ final class Valuation {
     /** For the instruments that have neither. */
     ToLongFunction<ReplicaBook> lastPrices = ReplicaBook::lastPrice;
 
-    /** Without a ledger, it receives what a quantity of 1 owes at a funding, and the instrument. Null outside backtests. */
-    ObjIntConsumer<BigDecimal> fundingPayer;
+    /** Without a ledger, it receives each funding with its instrument. Null outside backtests. */
+    ObjIntConsumer<Recorded> fundingPayer;
 
     private final PaperFlow flow;
     private final Map<Integer, BigDecimal> prices = new HashMap<>();
     private final BitSet marked = new BitSet();
-    private final BitSet unfunded = new BitSet();
 
     Valuation(PaperFlow flow) {
         this.flow = flow;
@@ -42,27 +41,19 @@ final class Valuation {
         if (recorded.kind() == Recorded.Kind.MARK) {
             marked.set(instrumentId);
             responses.execute(() -> prices.put(instrumentId, recorded.price()));
-        } else if (recorded.kind() == Recorded.Kind.FUNDING && flow.clearing == null) {
-            responses.execute(() -> fund(instrumentId, recorded));
+        } else if (recorded.kind() == Recorded.Kind.FUNDING && flow.clearing == null && fundingPayer != null) {
+            responses.execute(() -> fundingPayer.accept(recorded, instrumentId));
         }
     }
 
-    private void fund(int instrumentId, Recorded funding) {
-        BigDecimal price = funding.price() == null ? prices.get(instrumentId) : funding.price();
-        if (fundingPayer != null && price != null) {
-            fundingPayer.accept(price.multiply(funding.rate()).multiply(flow.multiplierOf(instrumentId)), instrumentId);
-        } else if (!unfunded.get(instrumentId)) {
-            unfunded.set(instrumentId);
-            flow.warnings.accept(flow.listed(instrumentId).symbol()
-                    + " has recorded funding, which the profit leaves out: trade with cash to pay it");
-        }
+    BigDecimal priceOf(ReplicaBook book) {
+        return prices.getOrDefault(
+                book.instrumentId(), BigDecimal.valueOf(lastPrices.applyAsLong(book), book.priceDecimals()));
     }
 
     BigDecimal gainSinceLastTrade(AccountPosition position) {
         ReplicaBook book = position.book();
-        BigDecimal price = prices.getOrDefault(
-                book.instrumentId(), BigDecimal.valueOf(lastPrices.applyAsLong(book), book.priceDecimals()));
-        return gain(position.quantity(), BigDecimal.valueOf(book.lastPrice(), book.priceDecimals()), price);
+        return gain(position.quantity(), BigDecimal.valueOf(book.lastPrice(), book.priceDecimals()), priceOf(book));
     }
 
     /** The engine's mark price is rounded to the tick. A timed one also lags, and the strategy's own orders move it. */

@@ -59,11 +59,6 @@ public record FlowRun(
         /** Something in the files has no effect. It is told before the row is sent, perhaps by another thread. */
         default void onWarning(String text) {}
 
-        /** A check repeats a warning of the file's import. Such a warning is no fault of the file. */
-        default void onImportWarning(String text) {
-            onWarning(text);
-        }
-
         /** Tells which accounts only commands have named. */
         default void onAccountsWithoutOrders(List<String> names) {}
 

@@ -317,10 +317,17 @@ final class ChinaImporterTest {
     void shouldReadThreeDecimalsBetweenTabsAndNamesInAnySpelling() throws IOException {
         final String saved =
                 SHANGHAI_DAY.replace("BizIndex", "biz_index").replace(',', '\t').toLowerCase(Locale.ROOT);
-        assertEquals(
-                imported(ChinaExchange.SHANGHAI, SHANGHAI_DAY, SHANGHAI_DAY_TRADES)
-                        .rows(),
-                imported(ChinaExchange.SHANGHAI, saved, SHANGHAI_DAY_TRADES).rows());
+        assertEquals(rowsWithTrustedTrades(SHANGHAI_DAY), rowsWithTrustedTrades(saved));
+    }
+
+    /** The day's last trade names an order that its table of orders lacks. */
+    private List<String> rowsWithTrustedTrades(String orders) throws IOException {
+        Path trades = Imported.write(folder.resolve("trades.csv"), Imported.bytes(SHANGHAI_DAY_TRADES));
+        return Imported.of(
+                        folder,
+                        orders,
+                        file -> new ChinaImporter(ChinaExchange.SHANGHAI, file, trades, Set.of(), DAY).trusting(trades))
+                .rows();
     }
 
     @Test

@@ -34,6 +34,16 @@ final class LobsterImporterTest {
                 folder, name, Imported.bytes(messages), file -> new LobsterImporter(file, book, "AAPL", DATE, ZONE));
     }
 
+    /** Trusts an orderbook file that has only the first rows. */
+    private Imported withShortBook(String name, String messages, String orderbook) throws IOException {
+        Path book = Imported.write(folder.resolve("orderbook.csv"), Imported.bytes(orderbook));
+        return Imported.verified(
+                folder,
+                name,
+                Imported.bytes(messages),
+                file -> new LobsterImporter(file, book, "AAPL", DATE, ZONE).trusting(book));
+    }
+
     @Test
     void shouldMapEveryTypeOfEvent() throws IOException {
         final Imported imported = imported("messages.csv", """
@@ -93,7 +103,7 @@ final class LobsterImporterTest {
     /** The orderbook shows the book behind the first message, which has added 10 at 585.30. */
     @Test
     void shouldBeginWithTheOrdersFromBeforeTheFile() throws IOException {
-        final Imported imported = imported("messages.csv.gz", """
+        final Imported imported = withShortBook("messages.csv.gz", """
                 34200,1,501,10,5853000,1
                 34201,4,77,30,5853000,1
                 34202,4,501,10,5853000,1
@@ -127,7 +137,7 @@ final class LobsterImporterTest {
     /** Its order was executed before the row was written, and is gone from it. */
     @Test
     void shouldPutBackWhatTheFirstMessageTookAway() throws IOException {
-        final Imported imported = imported(
+        final Imported imported = withShortBook(
                 "messages.csv",
                 "34200,4,77,30,5853000,1\n34201,3,78,300,5852000,1\n",
                 "5854000,100,5852000,300,9999999999,0,-9999999999,0\n");

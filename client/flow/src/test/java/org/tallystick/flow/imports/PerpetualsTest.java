@@ -167,8 +167,18 @@ final class PerpetualsTest {
         return test;
     }
 
-    private void assertWarned(String text) {
-        assertTrue(warnings.toString().contains(text), warnings.toString());
+    /** Asserts that the import stops on each of these doubts, and returns its rows of funding once the file is trusted. */
+    private List<String> runTrusted(NewImporter importer, String name, String... doubts) throws IOException {
+        String message =
+                assertThrows(IOException.class, () -> run(importer.get())).getMessage();
+        for (String doubt : doubts) {
+            assertTrue(message.contains(doubt) && message.contains("--trust " + folder.resolve(name)), message);
+        }
+        return run(importer.get().trusting(folder.resolve(name)));
+    }
+
+    private interface NewImporter {
+        Importer get() throws IOException;
     }
 
     @ParameterizedTest
@@ -214,9 +224,10 @@ final class PerpetualsTest {
     void shouldLiquidateByTheRecordedMarkAndNeverByTheIndex() throws IOException {
         // The long's 50,000 fall below 5% of its value at (420,002 - 50,000) / 9.5 = 38,947.58.
         run(tardis(TICKER
-                + row(MIDNIGHT, 0, "", 42_000, 42_000)
-                + row(due(1), 0, "", 30_000, 38_947.61)
-                + row(due(2), 0, "", 38_900.04, 38_947.52)));
+                        + row(MIDNIGHT, 0, "", 42_000, 42_000)
+                        + row(due(1), 0, "", 30_000, 38_947.61)
+                        + row(due(2), 0, "", 38_900.04, 38_947.52))
+                .trusting(folder.resolve("ticker.csv.gz")));
         try (Backtest test = hold(50_000)) {
             PaperStatement.CloseOut first =
                     test.account("LONG").statement().closeOuts().get(0);
@@ -248,18 +259,19 @@ final class PerpetualsTest {
     void shouldFollowAChangeOfTheSchedule() throws IOException {
         assertEquals(
                 List.of("1704074400000000000,FUNDING,BTCUSDT,,,,,42007,,0.002"),
-                run(tardis(TICKER
-                        + row(MIDNIGHT, due(1), 0.001, "", 42_007)
-                        + row(MIDNIGHT + HOUR, MIDNIGHT + 2 * HOUR, 0.002, "", 42_007))));
-        assertWarned("BTCUSDT has no funding from 2024-01-01T02:00:00Z to 2024-01-02T00:01:00Z");
-        assertWarned("BTCUSDT has no mark price from 2024-01-01T01:00:00Z");
+                runTrusted(
+                        () -> tardis(TICKER
+                                + row(MIDNIGHT, due(1), 0.001, "", 42_007)
+                                + row(MIDNIGHT + HOUR, MIDNIGHT + 2 * HOUR, 0.002, "", 42_007)),
+                        "ticker.csv.gz",
+                        "BTCUSDT has no funding from 2024-01-01T02:00:00Z to 2024-01-02T00:01:00Z",
+                        "BTCUSDT has no mark price from 2024-01-01T01:00:00Z"));
     }
 
     @Test
     void shouldPayRatesWithoutATimeOnlyWhereTheVenuePaysHourly() throws IOException {
         String ticker = TICKER + each(25, i -> row(MIDNIGHT + i * HOUR + 5, 0, 0.001, "", 42_007));
-        assertEquals(List.of(), run(tardis(ticker)));
-        assertWarned("funding is continuous, so no funding is paid");
+        assertEquals(List.of(), runTrusted(() -> tardis(ticker), "ticker.csv.gz", "--rate-hours 8"));
         Importer hourly = tardis(ticker.replace("x,", "hyperliquid,"));
         file("levels.csv", LEVELS.replace("x,", "hyperliquid,"));
         assertEquals(24, run(hourly).size());
@@ -267,7 +279,10 @@ final class PerpetualsTest {
 
     @Test
     void shouldFundEachSymbolThatIsImported() throws IOException {
-        assertEquals(6, run(binance(BOOK.replace("BTC", "ETH") + stream())).size());
+        assertEquals(
+                6,
+                run(binance(BOOK.replace("BTC", "ETH") + stream()).trusting(folder.resolve("log")))
+                        .size());
         assertEquals(
                 3,
                 run(tardis(ticker() + row(due(5), 0, "", "", 42_007).replace("BTC", "ETH"), "BTCUSDT"))
@@ -275,11 +290,12 @@ final class PerpetualsTest {
     }
 
     @Test
-    void shouldOnlyWarnOfABadMarkInALogOfLevels() throws IOException {
+    void shouldDoubtABadMarkInALogOfLevels() throws IOException {
+        String log = "{\"e\":\"markPriceUpdate\",\"E\":17\n" + stream();
         assertEquals(
                 3,
-                run(binance("{\"e\":\"markPriceUpdate\",\"E\":17\n" + stream())).size());
-        assertWarned("log row 2: ends in the middle");
+                runTrusted(() -> binance(log), "log", "log row 2: ends in the middle")
+                        .size());
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package org.tallystick.flow.imports;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -169,10 +170,10 @@ final class PriceLevelsTest {
     }
 
     @Test
-    void shouldWarnOfALogWhoseTradesOutlastItsLevels() throws IOException {
+    void shouldDoubtALogWhoseTradesOutlastItsLevels() throws IOException {
         String log = update(0, 10, "5@100", "4@103") + trade(5, 1, 3, 100, true) + trade(90_000, 2, 1, 95, true);
-        assertEquals("S3@100 S1@95 / B5@100 S4@103", outcome(log));
-        assertTrue(imported.summary().counts().remarks.toString().contains("give the log as --trades too"));
+        String doubt = assertThrows(IOException.class, () -> outcome(log)).getMessage();
+        assertTrue(doubt.contains("give the log as --trades too"), doubt);
         assertEquals("/ B5@100 S4@103", outcome(CryptoFormat.BINANCE, log, folder.resolve("data")));
     }
 

@@ -102,8 +102,20 @@ final class SideFilesTest {
 
     private List<String> warnings() {
         return imported.summary().counts().remarks.stream()
-                .filter(remark -> remark.startsWith("warning: ") && !remark.contains("has no funding rates"))
+                .filter(remark -> remark.startsWith("warning: "))
                 .toList();
+    }
+
+    /** Asserts that the import stops with this text, and leaves no flow. */
+    private void assertStops(String text, UnaryOperator<CryptoImporter> files, String... books) throws IOException {
+        String message =
+                assertThrows(IOException.class, () -> run(files, books)).getMessage();
+        assertTrue(message.contains(text), message);
+        try (Stream<Path> left = Files.list(folder)) {
+            assertEquals(
+                    List.of(),
+                    left.filter(file -> file.toString().endsWith("flow.csv")).toList());
+        }
     }
 
     private void assertSaid(String text) {
@@ -181,28 +193,38 @@ final class SideFilesTest {
     }
 
     @Test
-    void shouldWarnOfTradesInAHoleOfTheLevels() throws IOException {
+    void shouldDoubtTradesInAHoleOfTheLevels() throws IOException {
         Path trades = file("trades.csv", TRADES, "@4,1,sell,100,3", "@5000,2,sell,100,3", "@9000,3,sell,96,1");
-        run(importer -> importer.withTrades(trades), "0 100 101", "10 100 101", "86400 95 96");
-        assertSaid("trades.csv row 3: ABCUSDT trades at new prices, but has no price level from 2026-01-05T00:00:10Z");
+        assertStops(
+                "trades.csv row 3: ABCUSDT trades at new prices, but has no price level from 2026-01-05T00:00:10Z",
+                importer -> importer.withTrades(trades),
+                "0 100 101",
+                "10 100 101",
+                "86400 95 96");
     }
 
     @Test
     void shouldConvertTheUnitOfTrades() throws IOException {
         Path trades = file("trades.csv", TRADES, "@4,1,sell,100,30000", "@9,2,sell,100,20000");
-        run(importer -> importer.withTrades(trades), "0 100 101", "60 100 101");
-        assertSaid("trades.csv row 1: ABCUSDT trades 30000 at a level of 1000 (2 such rows). Give the unit");
+        assertStops(
+                "trades.csv row 1: ABCUSDT trades 30000 at a level of 1000 (2 such rows). Give the unit",
+                importer -> importer.withTrades(trades),
+                "0 100 101",
+                "60 100 101");
         run(importer -> importer.withTrades(trades).withTradesUnit(new BigDecimal("0.01")), "0 100 101", "60 100 101");
         assertEquals("4:100x300 9:100x200", rows("IOC"));
         assertEquals(List.of(), warnings());
     }
 
     @Test
-    void shouldLetTheBookStandInForMarksThatAreNoPrices() throws IOException {
+    void shouldDoubtMarksThatAreNoPrices() throws IOException {
         Path premium = file("premium.csv", CANDLES, "@0,0.00031,0.00035,@59.999", "@60,0.00035,0.0003,@119.999");
-        run(importer -> importer.with(MARK, premium), "0 100 101", "30 98 99", "120 98 99");
-        assertEquals("30:98.5", rows("MARK"));
-        assertSaid("premium.csv row 1: the mark price of ABCUSDT is at 0.00031, but the book is at 100, so the row is");
+        assertStops(
+                "premium.csv row 1: the mark price of ABCUSDT is at 0.00031, but the book is at 100",
+                importer -> importer.with(MARK, premium),
+                "0 100 101",
+                "30 98 99",
+                "120 98 99");
     }
 
     @Test
@@ -288,11 +310,11 @@ final class SideFilesTest {
     }
 
     @Test
-    void shouldWarnOfATickerThatStandsStillWhileTheBookMoves() throws IOException {
+    void shouldDoubtATickerThatStandsStillWhileTheBookMoves() throws IOException {
         Path ticker = file("ticker.csv", TICKER, venue + ",ABCUSDT,@0,,,100.5", venue + ",ABCUSDT,@3600,,,106.5");
-        run(importer -> importer.with(MARK, ticker), "0 100 101", "1200 106 107", "3600 106 107");
-        assertEquals("0:100.5 3600:106.5", rows("MARK"));
-        assertSaid("ticker.csv row 1: the book of ABCUSDT has moved by 6 % from this mark price");
+        assertStops(
+                "ticker.csv row 1: the book of ABCUSDT has moved by 6 % from this mark price",
+                importer -> importer.with(MARK, ticker), "0 100 101", "1200 106 107", "3600 106 107");
     }
 
     @ParameterizedTest
@@ -320,10 +342,13 @@ final class SideFilesTest {
     }
 
     @Test
-    void shouldWarnOfLocalTimesUntilTheZoneIsGiven() throws IOException {
+    void shouldDoubtLocalTimesUntilTheZoneIsGiven() throws IOException {
         Path page = file("page.csv", "Time,Funding Interval,Funding Rate", "2026-01-05 09:00:00,8h,0.02%");
-        run(importer -> importer.with(FUNDING, page), "-60 100 101", "60 100 101");
-        assertSaid("page.csv row 1: the time 2026-01-05 09:00:00 has no zone and is read as UTC");
+        assertStops(
+                "page.csv row 1: the time 2026-01-05 09:00:00 has no zone and is read as UTC",
+                importer -> importer.with(FUNDING, page),
+                "-60 100 101",
+                "60 100 101");
         run(importer -> importer.with(FUNDING, page).withZone(ZoneId.of("Asia/Tokyo")), "-60 100 101", "60 100 101");
         assertEquals("0:100.5x0.0002", rows("FUNDING"));
         assertEquals(List.of(), warnings());
@@ -332,9 +357,7 @@ final class SideFilesTest {
     @Test
     void shouldNotPayEachRowOfATickerThatLostItsFundingTimes() throws IOException {
         Path ticker = file("ticker.csv", "timestamp,funding_rate", "@0,0.0001", "@5,0.0001", "@10,0.0001");
-        run(importer -> importer.with(FUNDING, ticker), "-60 100 101", "60 100 101");
-        assertEquals("", rows("FUNDING"));
-        assertSaid("funding rates without a time of payment");
+        assertStops("--rate-hours 8", importer -> importer.with(FUNDING, ticker), "-60 100 101", "60 100 101");
     }
 
     @ParameterizedTest
@@ -342,29 +365,111 @@ final class SideFilesTest {
             delta            | 1767571200 |          | 0.01   | 0.0001  |
             delta            | 1767571200 | FRACTION | 0.001  | 0.001   |
             cryptofacilities | 1767571200 |          | 0.0001 | 0.0001  |
-            cryptofacilities | 1660003200 |          | 3      | 0.00005 | Accept that with --rate-unit absolute
+            cryptofacilities | 1660003200 |          | 3      | 0.00005 | with --rate-hours 1, or once at each funding time with --rate-unit absolute
             cryptofacilities | 1660003200 | ABSOLUTE | 3      | 0.00005 |
             other            | 1767571200 |          | 0.01   | 0.01    | row 1: ABCUSDT pays 1 % at one funding, where 0.01 % is usual
             other            | 1767571200 | PERCENT  | 0.01   | 0.0001  |
             other            | 1767571200 | FRACTION | 0.01   | 0.01    |
             other            | 1767571200 | FRACTION | 0.25   | 0.25    | pays 25 % at one funding, which is implausible
             """)
-    void shouldPayARateInItsUnit(String id, long dayS, RateUnit unit, String rate, String paid, String warning)
+    void shouldPayARateInItsUnit(String id, long dayS, RateUnit unit, String rate, String paid, String doubt)
             throws IOException {
         venue = id;
         originS = dayS;
         Path ticker = file("ticker.csv", TICKER, id + ",ABCUSDT,@-10,@0," + rate + ",60000");
-        run(importer -> importer.with(FUNDING, ticker).withRateUnit(unit), "-60 59999 60001", "30 59999 60001");
-        assertEquals("0:60000x" + paid, rows("FUNDING"));
-        if (warning == null) {
-            assertEquals(
-                    List.of(),
-                    warnings().stream()
-                            .filter(text -> text.contains("ticker.csv"))
-                            .toList());
+        UnaryOperator<CryptoImporter> files =
+                importer -> importer.with(FUNDING, ticker).withRateUnit(unit);
+        String[] books = {"-60 59999 60001", "30 59999 60001"};
+        if (doubt == null) {
+            run(files, books);
         } else {
-            assertSaid(warning);
+            assertStops(doubt, files, books);
+            run(importer -> (CryptoImporter) files.apply(importer).trusting(ticker), books);
         }
+        assertEquals("0:60000x" + paid, rows("FUNDING"));
+    }
+
+    @Test
+    void shouldDoubtMarksWithoutRatesOnlyAcrossAUsualFundingTime() throws IOException {
+        Path marks = file("marks.csv", CANDLES, "@-600,100.5,100.5,@599.999");
+        run(importer -> importer.with(MARK, marks), "10 100 101", "500 100 101");
+        assertStops("Give them as --funding", importer -> importer.with(MARK, marks), "-500 100 101", "500 100 101");
+    }
+
+    /** Writes a row each {@code stepS} for eight hours, in which {@code @T} is its time. A header may be null. */
+    private Path eightHours(String header, String row, int stepS) throws IOException {
+        Stream<String> rows =
+                IntStream.rangeClosed(1, 28_800 / stepS).mapToObj(i -> row.replace("@T", "@" + i * stepS));
+        return file(
+                "history",
+                Stream.concat(Stream.ofNullable(header), rows)
+                        .map(line -> line.replace('`', '"'))
+                        .toArray(String[]::new));
+    }
+
+    private void assertPaidEachHour(String rate) {
+        assertEquals(
+                String.join(
+                        " ",
+                        IntStream.rangeClosed(1, 8)
+                                .mapToObj(hour -> 3600 * hour + ":100.5x" + rate)
+                                .toList()),
+                rows("FUNDING"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            | {`info`:{`interest_1h`:`0.00001`},`symbol`:`ABC/USDT:USDT`,`timestamp`:@T,`fundingRate`:0.0001,`fundingTimestamp`:null,`interval`:`8h`}
+            info,symbol,timestamp,fundingRate,fundingTimestamp,interval | `{'interest_8h': 0.0001, 'interest_1h': 1e-05}`,ABC/USDT:USDT,@T,0.0001,,8h
+            symbol,timestamp,fundingRate,interval,info.interest_1h | ABC/USDT:USDT,@T,0.0001,8h,0.00001
+            """)
+    void shouldPayWhatDeribitPaidInEachHour(String header, String row) throws IOException {
+        Path history = eightHours(header, row, 3600);
+        run(importer -> importer.with(FUNDING, history), "0 100 101", "28860 100 101");
+        assertPaidEachHour("0.00001");
+        assertEquals(List.of(), warnings());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            other   | 3600 | | {`timestamp`:@T,`fundingRate`:0.0001,`interval`:`8h`}
+            other   | 3600 | symbol,timestamp,fundingRate,fundingTimestamp,interval | ABC/USDT:USDT,@T,0.0001,,8h
+            deribit | 3600 | timestamp,fundingRate | @T,0.0001
+            paradex | 60   | | {`symbol`:`ABC/USDT:USDT`,`timestamp`:@T,`fundingRate`:0.0001}
+            paradex | 60   | symbol,fundingRate,timestamp | ABC/USDT:USDT,0.0001,@T
+            deribit | 60   | symbol,timestamp,funding_timestamp,funding_rate | ABCUSDT,@T,,0.0001
+            """)
+    void shouldPayObservedRatesOnlyByTheHoursThatTheyAreFor(String id, int stepS, String header, String row)
+            throws IOException {
+        venue = id;
+        Path history = eightHours(header, row, stepS);
+        assertStops("--rate-hours 8", importer -> importer.with(FUNDING, history), "0 100 101", "28860 100 101");
+        run(importer -> importer.with(FUNDING, history).withRateHours(8), "0 100 101", "28860 100 101");
+        assertPaidEachHour("0.0000125");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            | {`symbol`:`ABC/USDT:USDT`,`timestamp`:@T,`fundingRate`:0.0001,`fundingTimestamp`:@28800,`interval`:`8h`}
+            symbol,timestamp,fundingRate,fundingTimestamp,interval | ABC/USDT:USDT,@T,0.0001,@28800,8h
+            symbol,timestamp,fundingRate,fundingTimestamp | ABC/USDT:USDT,@T,0.0001,@28800
+            """)
+    void shouldPayAPolledRateOnceAtItsFundingTime(String header, String row) throws IOException {
+        for (int stepS : List.of(60, 70)) {
+            Path log = eightHours(header, row, stepS);
+            run(importer -> importer.with(FUNDING, log), "0 100 101", "28860 100 101");
+            assertEquals("28800:100.5x0.0001", rows("FUNDING"));
+        }
+    }
+
+    @Test
+    void shouldDoubtAHistoryThatLacksAFundingOfItsInterval() throws IOException {
+        Path rates = file("rates.csv", "@0,4,0.0001", "@28800,4,0.0001");
+        assertStops(
+                "no funding from 2026-01-05T00:00:00Z",
+                importer -> importer.with(FUNDING, rates),
+                "-60 100 101",
+                "28860 100 101");
     }
 
     @Test
@@ -374,8 +479,9 @@ final class SideFilesTest {
                 IntStream.range(0, 6)
                         .mapToObj(i -> "@" + -28_800 * i + ",8,0.00" + (i + 1))
                         .toArray(String[]::new));
-        run(importer -> importer.with(FUNDING, rates), "-60 100 101", "60 100 101");
-        assertSaid("rates.csv row 2: ABCUSDT pays 0.2 % at one funding, where 0.01 % is usual (5 such rows)");
+        assertStops(
+                "rates.csv row 2: ABCUSDT pays 0.2 % at one funding, where 0.01 % is usual (5 such rows)",
+                importer -> importer.with(FUNDING, rates), "-60 100 101", "60 100 101");
     }
 
     @Test

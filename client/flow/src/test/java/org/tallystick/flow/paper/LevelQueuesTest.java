@@ -20,6 +20,7 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -224,9 +225,32 @@ final class LevelQueuesTest {
         play(4);
         assertEquals(1, test.feed().book("ABC").bestBid().next().quantity());
         assertEquals(List.of(), warnings);
+    }
+
+    @Test
+    void shouldStopWhenAnOrderBeyondTheRecordedDepthFillsUnlessOptimistic() throws IOException {
+        String high = " bid,100,7 bid,99,50 ask,103,1";
+        Path flow = imported(high, high, " bid,96,7 bid,95,50 ask,97,1");
+        launch(open(flow));
         bid(1, 97);
-        play(5);
-        assertWarned("a depth of 2 levels");
+        assertEquals(0, play(1));
+        assertStops("--queue-model optimistic", () -> play(2));
+
+        launch(open(flow).queueModel(QueueModel.OPTIMISTIC));
+        bid(1, 97);
+        assertEquals(1, play(2));
+    }
+
+    private static void assertStops(String remedy, Executable step) {
+        String message = assertThrows(Exception.class, step).getMessage();
+        assertTrue(message.contains(remedy), message);
+    }
+
+    @Test
+    void shouldTakeAStopBeforeTheFirstRecordedTrade() throws IOException {
+        launch(open(imported(GROWING)));
+        me.order("ABC").sell(1).stop(100).send();
+        assertEquals(List.of(0L, -1L), List.of(play(1), play(4)));
     }
 
     @ParameterizedTest
@@ -255,19 +279,21 @@ final class LevelQueuesTest {
         assertEquals(4, play(0));
         assertEquals(List.of(), warnings);
         assertEquals(3, play(2));
-        me.order("ABC").sell(1).stop(85).send();
-        assertEquals(3, play(3));
-        assertWarned("only a trade triggers a stop");
+
+        launch(open(imported(FALLING)));
+        me.order("ABC").sell(1).stop(95).send();
+        assertStops("only a trade triggers a stop", () -> play(1));
     }
 
     @Test
-    void shouldCorrectAnEarlierImportOrWarn() throws IOException {
+    void shouldCorrectAnEarlierImportOrStop() throws IOException {
         Path flow = unmarked(imported(GROWING));
-        launch(open(flow));
-        assertWarned("looks like price levels");
+        assertStops("choose a --queue-model", () -> launch(open(flow)));
         launch(open(flow).queueModel(QueueModel.CAUTIOUS));
         bid(10, 100);
         assertEquals(5, play(4));
+        Files.write(InstrumentsFile.beside(flow), List.of(COLUMNS + ",price_levels", "ABC,0,1,0,1,0"));
+        launch(open(flow));
 
         unmarked(imported(
                 IntStream.range(1, 30).mapToObj(qty -> "bid,100," + qty).toArray(String[]::new)));

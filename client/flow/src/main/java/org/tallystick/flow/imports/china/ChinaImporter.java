@@ -100,7 +100,7 @@ public final class ChinaImporter extends Importer {
     @Override
     protected void read(ImportedMarket into, FlowRun.Listener progress) throws IOException {
         market = into;
-        side = trades == null ? null : sideFile(trades, "--trades");
+        side = trades == null ? null : sideFile(trades);
         checkRegular(file);
         Optional<WindFile.Table> wind = WindFile.of(file);
         if (wind.isPresent()) {
@@ -221,7 +221,7 @@ public final class ChinaImporter extends Importer {
         ticks.values().removeIf(List::isEmpty);
         market.counts.remark(trades + ": rows of symbols without orders, left out", otherSymbols);
         if (!isAnyKept) {
-            side.warn(dropped, "no row has the symbol and day of an order: is the file of another symbol or day?");
+            side.doubt(dropped, "no row has the symbol and day of an order: is the file of another symbol or day?");
         }
     }
 

@@ -116,24 +116,24 @@ final class TradeCheck {
 
     /** Reports the findings to the file. */
     void finish() {
-        file.warn(beyondLimit, ": do the tables have different units?");
-        file.warn(tooLarge, ": do the tables have different units?");
+        file.doubt(beyondLimit, ": do the tables have different units?");
+        file.doubt(tooLarge, ": do the tables have different units?");
         if (2 * unknown.count() > trades) {
-            file.warn(
+            file.doubt(
                     unknown,
                     "most trades of " + symbol + " name unknown orders: is the file of another symbol, day or time?");
             return;
         }
-        file.warn(afterOrders, ", which is later than all orders: does the table of orders end early?");
+        file.doubt(afterOrders, ", which is later than all orders: does the table of orders end early?");
         // ChiNext publishes orders that it holds back for their price, and these cross the book.
         boolean isChiNext = symbol.startsWith("30");
         if (!isChiNext && crossed.count() >= FEWEST_CROSSED && crossed.count() * TRADES_FOR_ONE_CROSSED > trades) {
-            file.warn(
+            file.doubt(
                     crossed,
                     "the book of " + symbol
                             + " stays crossed after a trade: are trades missing, or sizes in another unit?");
         } else if (crossedNs > 0 && (!isChiNext || ordersSinceRow > LONG_SILENCE_ORDERS)) {
-            file.warn(
+            file.doubt(
                     lastRow,
                     "no trade of " + symbol + " follows, but the orders cross at "
                             + LocalDateTime.ofInstant(Instant.ofEpochSecond(0, crossedNs), TickFile.ZONE)

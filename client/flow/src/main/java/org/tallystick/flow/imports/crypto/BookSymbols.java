@@ -86,7 +86,7 @@ final class BookSymbols {
 
     /**
      * The symbol of a file whose rows have none. That is the one in its name, which may have no book, or else the default.
-     * A name that is not Binance's own may be careless, so another symbol in it only gets a warning.
+     * A name that is not Binance's own may be careless, so another symbol in it is only a doubt.
      */
     String ofFile(SideFile file, String byDefault) {
         String certain = find(BINANCE_NAME, file.path);
@@ -98,7 +98,7 @@ final class BookSymbols {
         if (symbols.contains(symbol) || certain != null) {
             return symbol;
         }
-        file.warn(FlowFormatException.NO_ROW, contradiction(named));
+        file.doubt(FlowFormatException.NO_ROW, contradiction(named));
         return byDefault;
     }
 

@@ -35,6 +35,7 @@ public final class CryptoImporter extends Importer {
 
     private static final BigDecimal GREATEST = BigDecimal.valueOf(Long.MAX_VALUE);
     private static final int SATOSHI_DECIMALS = 8;
+    private static final int MAX_RATE_HOURS = 24;
 
     private final CryptoFormat format;
     private final Path file;
@@ -48,6 +49,7 @@ public final class CryptoImporter extends Importer {
     private Path trades;
     private BigDecimal tradesUnit;
     private RateUnit rateUnit;
+    private int rateHours;
     private ZoneId zone;
     private int qtyShift;
     private long count;
@@ -138,6 +140,20 @@ public final class CryptoImporter extends Importer {
         return this;
     }
 
+    /**
+     * States that funding is continuous, and that each rate is quoted for so many hours. The flow then pays each hour's
+     * share on the hour. Returns this importer.
+     *
+     * @throws IllegalArgumentException unless the hours are 1 to 24
+     */
+    public CryptoImporter withRateHours(int hours) {
+        if (hours < 1 || hours > MAX_RATE_HOURS) {
+            throw new IllegalArgumentException("--rate-hours must be 1 to " + MAX_RATE_HOURS + ", but was " + hours);
+        }
+        rateHours = hours;
+        return this;
+    }
+
     /** States the zone of a funding history's dates, where the file names none; null for UTC. Returns this importer. */
     public CryptoImporter withZone(ZoneId ofDates) {
         zone = ofDates;
@@ -155,17 +171,17 @@ public final class CryptoImporter extends Importer {
             checkRegular(trades);
         }
         BookSymbols books = scanBooks(progress);
-        SideFile tradesFile = trades == null ? null : sideFile(trades, "--trades");
+        SideFile tradesFile = trades == null ? null : sideFile(trades);
         try (TradeFile tape = trades == null ? null : new TradeFile(tradesFile, openTrades(tradesFile, books), market);
                 Perpetuals perpetuals = new Perpetuals(market)) {
             if (tape != null) {
                 scanTrades(tape, tradesFile, progress);
             }
             settleDecimals();
-            TickerFile.Options options = new TickerFile.Options(books, rateUnit, zone);
+            TickerFile.Options options = new TickerFile.Options(books, rateUnit, rateHours, zone);
             for (Path path : needs.isEmpty() ? Set.<Path>of() : tickers.keySet()) {
                 checkRegular(path);
-                perpetuals.add(tickerFile(path), tickers.get(path), options);
+                perpetuals.add(sideFile(path), tickers.get(path), options);
             }
             boolean hasTrades = needs.values().stream().anyMatch(need -> need.hasTrades);
             Mapper mapper = format == CryptoFormat.BITSTAMP
@@ -181,7 +197,7 @@ public final class CryptoImporter extends Importer {
     }
 
     private BookSymbols scanBooks(FlowRun.Listener progress) throws IOException {
-        SnapshotCheck check = snapshots == null ? null : new SnapshotCheck(sideFile(snapshots, "--orderbook"));
+        SnapshotCheck check = snapshots == null ? null : new SnapshotCheck(sideFile(snapshots));
         eachRecord("scanning", progress, null, (record, source, isOfSnapshots) -> {
                     if (isWanted(record.symbol)) {
                         scan(record, source);
@@ -206,9 +222,13 @@ public final class CryptoImporter extends Importer {
     /** A recorder may lose its stream of levels and keep that of trades. */
     private void checkEndOfLevels(String symbol, Needs need) {
         if (need.levels.endsBefore(need.lastTradeNs, TradeFile.MARGIN_NS)) {
-            market.counts.remarks.add("warning: " + file + ": the levels of " + symbol + " end at "
-                    + TimeSpan.time(need.levels.lastNs) + ", so its trades until " + TimeSpan.time(need.lastTradeNs)
-                    + " meet a frozen book. To leave them out, give the log as --trades too");
+            sideFile(file)
+                    .doubt(
+                            FlowFormatException.NO_ROW,
+                            "the levels of " + symbol + " end at " + TimeSpan.time(need.levels.lastNs)
+                                    + ", so its trades until " + TimeSpan.time(need.lastTradeNs)
+                                    + " meet a frozen book",
+                            "To leave them out, give the log as --trades too; to keep them, --trust " + file);
         }
     }
 
@@ -216,18 +236,6 @@ public final class CryptoImporter extends Importer {
         if (source instanceof VenueLog log && log.hasTickers) {
             tickers.putIfAbsent(log.file, EnumSet.noneOf(Recorded.Kind.class));
         }
-    }
-
-    /** The mark prices within a log of levels or trades come from the same venue and time, so they need no check. */
-    private SideFile tickerFile(Path path) {
-        Set<Recorded.Kind> kinds = tickers.get(path);
-        return kinds.isEmpty()
-                ? new SideFile(path, "--marks", true)
-                : sideFile(
-                        path,
-                        kinds.contains(Recorded.Kind.MARK)
-                                ? "--marks"
-                                : kinds.contains(Recorded.Kind.FUNDING) ? "--funding" : "--index");
     }
 
     private void scanTrades(TradeFile tape, SideFile tradesFile, FlowRun.Listener progress) throws IOException {

@@ -6,10 +6,8 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.imports.JsonLines;
@@ -17,11 +15,12 @@ import org.tallystick.flow.imports.JsonLines;
 /**
  * The header of a table of paid funding rates, as Binance's files, Binance's page and ccxt write it.
  *
- * @param columns the file's names for time, interval, rate, mark price and symbol
+ * @param columns the file's names for time, interval, rate, mark price and symbol, and for ccxt's funding time and raw row
  * @param unused the names that such tables have besides
+ * @param isCertain whether the name of the time says that each rate was paid
  * @param zone that the name of the time states, as in {@code Time(UTC+8)}; else null
  */
-record FundingHeader(List<String> columns, List<String> unused, ZoneId zone) {
+record FundingHeader(List<String> columns, List<String> unused, boolean isCertain, ZoneId zone) {
     private static final List<String> RATES = List.of("funding_rate", "last_funding_rate");
     private static final String CERTAIN_TIME = "calctime|fundingtime|fundingratetimestamp";
     private static final String ZONE = "((utc|gmt)\\d*)?";
@@ -31,10 +30,8 @@ record FundingHeader(List<String> columns, List<String> unused, ZoneId zone) {
 
     private static final Pattern ZONE_IN_NAME = Pattern.compile("(?i)(?:UTC|GMT) ?(?:([+-]) ?(\\d\\d?):?(\\d\\d)?)?");
 
-    /** No venue settles more often, so closer rows are the forecasts of a ticker. */
-    private static final long SHORTEST_INTERVAL_NS = TimeUnit.MINUTES.toNanos(30);
-
-    private static final long SAME_FUNDING_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final String UNUSED_OF_CCXT =
+            "info.*|(next|previous)funding.*|fundingdatetime|indexprice|interestrate|estimatedsettleprice";
 
     /**
      * The header of a file; null if the file is no such table.
@@ -53,10 +50,8 @@ record FundingHeader(List<String> columns, List<String> unused, ZoneId zone) {
         }
         String rate = find(names, "lastfundingrate", find(names, "fundingrate", null));
         boolean isCertain = key(time).matches("(" + CERTAIN_TIME + ")" + ZONE);
-        if (!isCertain
-                && (mayBeTicker
-                        || find(names, "(local|funding)timestamp", null) != null
-                        || !hasPayments(file, time, rate))) {
+        boolean isOfCcxt = find(names, "fundingdatetime|interval|info.*", null) != null;
+        if (!isCertain && !isOfCcxt && (mayBeTicker || find(names, "(local|funding)timestamp", null) != null)) {
             return null;
         }
         return new FundingHeader(
@@ -65,10 +60,13 @@ record FundingHeader(List<String> columns, List<String> unused, ZoneId zone) {
                         find(names, "(funding)?interval(hours)?", "funding_interval_hours"),
                         rate,
                         find(names, "markprice", "mark_price"),
-                        find(names, "symbol", find(names, "contracts?", "symbol"))),
+                        find(names, "symbol", find(names, "contracts?", "symbol")),
+                        find(names, "fundingtimestamp", "funding_timestamp"),
+                        find(names, "(info)?interest1h", find(names, "info", "info"))),
                 names.stream()
-                        .filter(name -> key(name).matches("info.*|(" + String.join("|", TIMES) + ")" + ZONE))
+                        .filter(name -> key(name).matches(UNUSED_OF_CCXT + "|(" + String.join("|", TIMES) + ")" + ZONE))
                         .toList(),
+                isCertain,
                 zoneOf(file, time));
     }
 
@@ -81,26 +79,6 @@ record FundingHeader(List<String> columns, List<String> unused, ZoneId zone) {
                 .filter(name -> key(name).matches(keys))
                 .findFirst()
                 .orElse(otherwise);
-    }
-
-    /** A ticker has the same two columns, and paying each of its rows would be ruinous. */
-    private static boolean hasPayments(Path file, String time, String rate) throws IOException {
-        try (CsvRows rows = CsvRows.open(file)) {
-            List<String> both = Stream.of(time, rate).toList();
-            rows.readHeaderWith(both, both);
-            for (long fundingNs = 0; rows.next(); ) {
-                long apartNs = Math.abs(rows.time(0) - fundingNs);
-                if (apartNs >= SHORTEST_INTERVAL_NS) {
-                    fundingNs = rows.time(0);
-                } else if (apartNs > SAME_FUNDING_NS && "timestamp".equals(key(time))) {
-                    return false;
-                } else if (apartNs > SAME_FUNDING_NS) {
-                    throw rows.rowFault("less than 30 minutes from the row before, so the rates seem to be forecasts;"
-                            + " if each was paid, name the column of times funding_time");
-                }
-            }
-            return true;
-        }
     }
 
     private static ZoneId zoneOf(Path file, String time) throws FlowFormatException {

@@ -26,9 +26,18 @@ import org.tallystick.flow.imports.internal.SideFile;
 
 /** Turns the tickers of one symbol into rows: each change of a price, and each funding once. */
 final class Perpetual {
+    static final int RATE_DECIMALS = 16;
+
     private static final List<Kind> PRICES = List.of(Kind.MARK, Kind.INDEX);
     private static final long STALE_NS = TimeUnit.HOURS.toNanos(1);
-    private static final long LONGEST_INTERVAL_NS = TimeUnit.HOURS.toNanos(8) + TickerFile.MAX_SLACK_NS;
+
+    /** No venue settles more often. */
+    private static final long SHORTEST_INTERVAL_NS = TimeUnit.MINUTES.toNanos(30);
+
+    /** Most venues pay at the multiples of this, and none pays less often. */
+    private static final long USUAL_INTERVAL_NS = TimeUnit.HOURS.toNanos(8);
+
+    private static final long LONGEST_INTERVAL_NS = USUAL_INTERVAL_NS + TickerFile.MAX_SLACK_NS;
 
     /** Files round the time of the same funding differently. */
     private static final long SAME_FUNDING_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -37,7 +46,6 @@ final class Perpetual {
     private static final long FRESH_NS = TimeUnit.MINUTES.toNanos(1);
 
     private static final double STALE_MOVE = 0.02;
-    private static final int RATE_DECIMALS = 16;
 
     private final String symbol;
     private final ImportedMarket market;
@@ -50,6 +58,12 @@ final class Perpetual {
     /** By the time at which they are due: the whole history, or else the latest forecast. */
     private final NavigableMap<Long, Ticker> fundings = new TreeMap<>();
 
+    /** Null unless the user has said that funding is continuous. */
+    private final HourlyFunding hourly;
+
+    /** The longest interval of fundings that a row states; 0 if none does. */
+    private long statedIntervalNs;
+
     private boolean hasHistory;
     private boolean hasDueTimes;
     private Ticker forecast;
@@ -58,7 +72,7 @@ final class Perpetual {
     private Touch touch;
     private long openedNs;
     private long markedNs;
-    private final Set<Kind> warned = EnumSet.noneOf(Kind.class);
+    private final Set<Kind> doubted = EnumSet.noneOf(Kind.class);
 
     private final Map<SideFile, TickerCheck> checks = new LinkedHashMap<>();
 
@@ -67,7 +81,7 @@ final class Perpetual {
 
     private final FollowingMark mark = new FollowingMark();
 
-    /** True after a candle's price, and after a mark price that was left out. */
+    /** True after a candle's price. */
     private boolean isFollowing;
 
     private boolean hasBook;
@@ -76,7 +90,8 @@ final class Perpetual {
     /** The first row of each kind, and later the last one that was merged. */
     private final Map<Kind, Ticker> nearest = new EnumMap<>(Kind.class);
 
-    Perpetual(String symbol, ImportedMarket market) {
+    Perpetual(String symbol, ImportedMarket market, int rateHours) {
+        hourly = rateHours == 0 ? null : new HourlyFunding(rateHours);
         this.symbol = symbol;
         this.market = market;
     }
@@ -95,18 +110,52 @@ final class Perpetual {
         if (ticker.rate != null && ticker.unit == RateUnit.PERCENT) {
             ticker.file.repair(SideFile.Repair.PERCENT, ticker.row);
         }
-        hasDueTimes |= ticker.isPaid || ticker.dueNs >= ticker.timeNs;
-        if (ticker.isPaid) {
-            hasHistory = true;
-            Map.Entry<Long, Ticker> same = fundings.ceilingEntry(ticker.timeNs - SAME_FUNDING_NS);
-            if (same == null || same.getKey() - ticker.timeNs > SAME_FUNDING_NS) {
-                fundings.put(ticker.timeNs, ticker);
-                check(ticker).sample(ticker);
-            } else if (same.getValue().rate.compareTo(ticker.rate) != 0) {
-                throw file.source.fault("a second funding at " + time(ticker.timeNs) + ", with another rate");
-            } else if (same.getValue().file.equals(ticker.file)) {
-                ticker.file.repair(SideFile.Repair.REPEATED, ticker.row);
-            }
+        boolean isContinuous =
+                hourly != null && ticker.rate != null && !ticker.isHourly && file.kinds.contains(Kind.FUNDING);
+        hasHistory |= ticker.isPaid || isContinuous;
+        hasDueTimes |= hasHistory || ticker.dueNs >= ticker.timeNs;
+        statedIntervalNs = Math.max(statedIntervalNs, isContinuous ? HourlyFunding.HOUR_NS : ticker.intervalNs);
+        if (isContinuous) {
+            Ticker payment = hourly.add(ticker);
+            fundings.put(payment.timeNs, payment);
+            check(ticker).sample(ticker);
+        } else if (ticker.isPaid) {
+            addPayment(ticker, file.source);
+        }
+    }
+
+    private void addPayment(Ticker payment, Ticker.Source source) throws FlowFormatException {
+        Map.Entry<Long, Ticker> same = fundings.ceilingEntry(payment.timeNs - SAME_FUNDING_NS);
+        if (same == null || same.getKey() - payment.timeNs > SAME_FUNDING_NS) {
+            checkApart(payment, fundings.lowerEntry(payment.timeNs), source);
+            checkApart(payment, same, source);
+            fundings.put(payment.timeNs, payment);
+            check(payment).sample(payment);
+        } else if (same.getValue().rate.compareTo(payment.rate) != 0) {
+            throw source.fault("a second funding at " + time(payment.timeNs) + ", with another rate");
+        } else if (same.getValue().file.equals(payment.file)) {
+            payment.file.repair(SideFile.Repair.REPEATED, payment.row);
+        }
+    }
+
+    /** Rejects rows that only observe a rate, since paying each would multiply the funding. Trust does not settle that. */
+    private static void checkApart(Ticker payment, Map.Entry<Long, Ticker> neighbour, Ticker.Source source)
+            throws FlowFormatException {
+        if (neighbour == null) {
+            return;
+        }
+        long apartNs = Math.abs(payment.timeNs - neighbour.getKey());
+        long intervalNs = Math.min(payment.intervalNs, neighbour.getValue().intervalNs);
+        if (apartNs < intervalNs - TickerFile.MAX_SLACK_NS) {
+            long hours = TimeUnit.NANOSECONDS.toHours(intervalNs);
+            throw source.fault("the rate is for an interval of " + hours + " h, but another row is only "
+                    + TimeUnit.NANOSECONDS.toSeconds(apartNs) + " s away. If funding is continuous, give --rate-hours "
+                    + hours + "; if each was paid in full, name the time funding_time and leave out the interval");
+        }
+        if (apartNs < SHORTEST_INTERVAL_NS && !payment.isCertain) {
+            throw source.fault("less than 30 minutes from another row, so the rates seem to be forecasts, not payments."
+                    + " If funding is continuous, give the hours that a rate is for, as in --rate-hours 8; if each was"
+                    + " paid, name the time funding_time, in JSON fundingTime");
         }
     }
 
@@ -138,7 +187,7 @@ final class Perpetual {
         if (isFirst) {
             hasBook = true;
             markedMid = touch.mid();
-            prices.entrySet().removeIf(price -> !fits(price.getKey(), price.getValue()));
+            prices.forEach(this::checkPrice);
         }
         if (!waiting.isEmpty()) {
             waiting.forEach(check -> check.onBook(touch.range));
@@ -165,19 +214,16 @@ final class Perpetual {
         }
     }
 
-    /** Whether a price may enter the flow. The book stands in for a mark price that may not. */
-    private boolean fits(Kind kind, Ticker ticker) {
+    private void checkPrice(Kind kind, Ticker ticker) {
         if (!hasBook) {
-            return true;
+            return;
         }
         PriceCheck check = check(ticker).prices(kind);
         if (!waiting.contains(check)) {
             waiting.add(check);
         }
         BigDecimal price = kind == Kind.INDEX ? ticker.index : ticker.mark;
-        boolean fits = check.accepts(ticker.row, price.doubleValue(), touch.range, false);
-        isFollowing |= !fits && kind == Kind.MARK;
-        return fits;
+        check.accepts(ticker.row, price.doubleValue(), touch.range, false);
     }
 
     /** Takes a file's ticker at its time. */
@@ -186,11 +232,8 @@ final class Perpetual {
         for (Kind kind : PRICES) {
             if (ticker.get(kind) != null && supplies(file, kind)) {
                 nearest.put(kind, ticker);
-                if (fits(kind, ticker)) {
-                    takePrice(kind, ticker);
-                } else {
-                    market.counts.message(letter(kind), Outcome.FAR_FROM_BOOK);
-                }
+                checkPrice(kind, ticker);
+                takePrice(kind, ticker);
             }
         }
         if (!hasHistory && supplies(file, Kind.FUNDING)) {
@@ -267,16 +310,20 @@ final class Perpetual {
         long timeNs = fundingNs();
         Ticker funding = fundings.remove(timeNs);
         nearest.put(Kind.FUNDING, funding);
-        checkGap(Kind.FUNDING, Math.max(openedNs, paidNs), timeNs, LONGEST_INTERVAL_NS);
+        checkGap(Kind.FUNDING, Math.max(openedNs, paidNs), timeNs, longestIntervalNs());
         paidNs = timeNs;
         if (openedNs == 0) {
             return;
         }
-        BigDecimal price =
-                funding.isPaid && funding.mark != null && fits(Kind.FUNDING, funding) ? funding.mark : markOrMid();
+        boolean hasPrice = funding.isPaid && funding.mark != null;
+        if (hasPrice) {
+            checkPrice(Kind.FUNDING, funding);
+        }
+        BigDecimal price = hasPrice ? funding.mark : markOrMid();
         BigDecimal rate = funding.unit == RateUnit.ABSOLUTE ? fraction(funding.rate, price) : funding.rate;
         if (!Recorded.isRate(rate)) {
-            funding.file.warn(funding.row, "the amount is no share of a price of " + symbol + ", so it is not paid");
+            funding.file.doubt(
+                    funding.row, "the amount is no share of a price of " + symbol + ", so it cannot be paid");
             return;
         }
         if (!funding.isPaid) {
@@ -323,7 +370,7 @@ final class Perpetual {
         return Character.toLowerCase(kind.name().charAt(0));
     }
 
-    /** Warns of what the files lack, and of what is doubtful in them. */
+    /** Reports what the files lack, and what is doubtful in them. */
     void finish(long endNs) throws FlowFormatException {
         if (mark.dueNs < Long.MAX_VALUE) {
             follow(endNs);
@@ -339,29 +386,49 @@ final class Perpetual {
         } else {
             market.counts.remarks.add(symbol + " has no mark prices, so its book values positions; see --marks");
         }
-        if (!nearest.containsKey(Kind.FUNDING)) {
-            warn("has no funding rates, so no funding is paid; see --funding");
-        } else if (hasDueTimes) {
-            // A history that begins with the next funding lacks nothing.
-            boolean isAhead = fundingNs() - openedNs <= LONGEST_INTERVAL_NS;
-            checkGap(Kind.FUNDING, isAhead ? openedNs : paidNs, endNs, LONGEST_INTERVAL_NS);
-        } else {
-            warn("has funding rates without a time of payment, as where funding is continuous, so no funding is"
-                    + " paid; give --funding a table of funding_time and funding_rate");
+        checkFunded(endNs);
+    }
+
+    private void checkFunded(long endNs) {
+        if (openedNs == 0 || nearest.isEmpty()) {
+            return;
         }
+        Ticker rate = nearest.get(Kind.FUNDING);
+        if (rate != null && hasDueTimes) {
+            // A history that begins with the next funding lacks nothing.
+            boolean isAhead = fundingNs() - openedNs <= longestIntervalNs();
+            checkGap(Kind.FUNDING, isAhead ? openedNs : paidNs, endNs, longestIntervalNs());
+        } else if (rate != null) {
+            rate.file.doubt(
+                    rate.row,
+                    symbol + " has funding rates without a time of payment",
+                    "If funding is continuous, give --funding this file, and the hours that a rate is for, as in"
+                            + " --rate-hours 8; to pay no funding, --trust " + rate.file.path);
+        } else if (endNs / USUAL_INTERVAL_NS > openedNs / USUAL_INTERVAL_NS) {
+            SideFile file = nearest.values().iterator().next().file;
+            file.doubt(
+                    FlowFormatException.NO_ROW,
+                    symbol + " has no funding rates, although the flow includes the usual funding time "
+                            + time(endNs - endNs % USUAL_INTERVAL_NS),
+                    "Give them as --funding; to pay no funding, --trust " + file.path);
+        } else {
+            market.counts.remarks.add(symbol + " has no funding rates, so no funding is paid; see --funding");
+        }
+    }
+
+    private long longestIntervalNs() {
+        return statedIntervalNs == 0 ? LONGEST_INTERVAL_NS : statedIntervalNs + TickerFile.MAX_SLACK_NS;
     }
 
     private void checkGap(Kind kind, long fromNs, long toNs, long longestNs) {
-        if (openedNs > 0 && toNs - fromNs > longestNs && warned.add(kind)) {
+        if (openedNs > 0 && toNs - fromNs > longestNs && doubted.add(kind)) {
             Ticker row = nearest.get(kind);
+            String interval = kind == Kind.FUNDING ? ", which is longer than its interval" : "";
             String what = kind == Kind.FUNDING ? "funding" : kind == Kind.MARK ? "mark price" : "index price";
-            warn("has no " + what + " from " + time(Math.max(openedNs, fromNs)) + " to " + time(toNs)
-                    + ": do the files of " + row.file.option + " cover that time? The nearest is " + row.file.path
-                    + " row " + row.row);
+            row.file.doubt(
+                    row.row,
+                    symbol + " has no " + what + " from " + time(Math.max(openedNs, fromNs)) + " to " + time(toNs)
+                            + interval + ": do the files cover that time?");
         }
-    }
-
-    private void warn(String problem) {
-        market.counts.remarks.add("warning: " + symbol + " " + problem);
     }
 }

@@ -47,7 +47,8 @@ final class Perpetuals implements AutoCloseable {
         boolean isUnsorted;
         try (TickerFile file = new TickerFile(side, kinds, options)) {
             while (file.next()) {
-                bySymbol.computeIfAbsent(file.ticker.symbol, symbol -> new Perpetual(symbol, market))
+                bySymbol.computeIfAbsent(
+                                file.ticker.symbol, symbol -> new Perpetual(symbol, market, options.rateHours()))
                         .scan(file);
                 missing.removeIf(kind -> file.ticker.get(kind) != null);
                 endNs = kinds.isEmpty() ? Math.max(endNs, file.ticker.timeNs) : endNs;

@@ -91,7 +91,7 @@ final class SnapshotCheck {
 
     void finish(BookSymbols books) throws FlowFormatException {
         if (!updates.isEmpty() && snapshots.isEmpty()) {
-            file.warn(FlowFormatException.NO_ROW, "has no snapshot of " + books + ", so levels may be missing");
+            file.doubt(FlowFormatException.NO_ROW, "has no snapshot of " + books + ", so levels may be missing");
         } else if (!updates.isEmpty() && Collections.disjoint(snapshots.keySet(), updates.keySet())) {
             Map.Entry<String, Extent> first = snapshots.entrySet().iterator().next();
             file.reject(
@@ -102,14 +102,14 @@ final class SnapshotCheck {
         if (books.only() != null && snapshots.size() == 1) {
             String named = books.ofFile(file, books.only());
             if (!named.equals(books.only())) {
-                file.warn(FlowFormatException.NO_ROW, books.contradiction(named));
+                file.doubt(FlowFormatException.NO_ROW, books.contradiction(named));
             }
         }
-        file.warn(unsorted, "the snapshot is older than one before it, so it comes too late; sort the file by time");
+        file.doubt(unsorted, "the snapshot is older than one before it, so it comes too late; sort the file by time");
         snapshots.forEach((symbol, extent) -> {
             String problem = problem(extent, updates.get(symbol));
             if (problem != null && !updates.isEmpty()) {
-                file.warn(extent.firstRow, "the snapshots of " + symbol + " " + problem);
+                file.doubt(extent.firstRow, "the snapshots of " + symbol + " " + problem);
             }
         });
     }

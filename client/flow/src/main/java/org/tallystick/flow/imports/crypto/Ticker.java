@@ -6,6 +6,9 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Comparator;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.RowDetail.Recorded;
 import org.tallystick.flow.RowDetail.Recorded.Kind;
@@ -18,6 +21,8 @@ final class Ticker {
 
     static final Comparator<Ticker> BY_TIME =
             Comparator.<Ticker>comparingLong(ticker -> ticker.timeNs).thenComparing(ticker -> ticker.edge == Edge.OPEN);
+
+    private static final Pattern HOURS = Pattern.compile("(?i)(\\d\\d?)(\\.0)? ?(h|hours?)?");
 
     String symbol;
     long timeNs;
@@ -39,6 +44,15 @@ final class Ticker {
 
     /** Whether the rate was paid at this time, on the mark price if there is one. Otherwise it is a forecast. */
     boolean isPaid;
+
+    /** Whether the name of its time says that the rate was paid then, however close the next one is. */
+    boolean isCertain;
+
+    /** Whether the rate is the share of one hour already, so that {@code --rate-hours} must not divide it. */
+    boolean isHourly;
+
+    /** The time for which a history says that the rate is quoted; 0 if it does not. */
+    long intervalNs;
 
     /** Whether it comes from a stream of all symbols. */
     boolean isOfWholeMarket;
@@ -72,6 +86,26 @@ final class Ticker {
         return unit == RateUnit.ABSOLUTE
                 ? rate != null && Recorded.isPrice(rate.abs().add(BigDecimal.ONE))
                 : Recorded.isRate(rate);
+    }
+
+    /**
+     * Makes it a row of a history, or of a log that has polled the rate of a later funding.
+     *
+     * @param fundingNs the time of the row's funding, if it has that besides its own; else 0 or less
+     * @param interval such as {@code 8h}; any other text states none
+     */
+    void setFunding(long fundingNs, String interval) {
+        Matcher hours = HOURS.matcher(interval);
+        intervalNs = hours.matches() ? TimeUnit.HOURS.toNanos(Long.parseLong(hours.group(1))) : 0;
+        isPaid = fundingNs <= 0 || fundingNs == timeNs;
+        dueNs = isPaid ? 0 : fundingNs;
+    }
+
+    /** Takes what Deribit has paid in the last hour, in place of its rate for 8 hours. Returns false if that is no rate. */
+    boolean setHourlyRate(BigDecimal paid) {
+        intervalNs = TimeUnit.HOURS.toNanos(1);
+        isHourly = true;
+        return setRate(paid, RateUnit.FRACTION);
     }
 
     BigDecimal get(Kind kind) {

@@ -80,15 +80,15 @@ final class TickerCheck {
     void finish() throws FlowFormatException {
         marks.finish();
         indexes.finish();
-        file.warn(conflicts, symbol + " has two candles of one time with different prices, and the later one counts");
-        file.warn(stale, ", so profit and margin use an old price");
+        file.doubt(conflicts, symbol + " has two candles of one time with different prices");
+        file.doubt(stale, ", so profit and margin use an old price");
         if (hasPaid && 2 * (rates < LONG_HISTORY ? highRates : raised.count()) > rates) {
-            file.warn(
+            file.doubt(
                     raised,
                     ", where 0.01 % is usual",
                     "If the file is in percent, give --rate-unit percent; if the rates are right, --rate-unit fraction");
         } else {
-            file.warn(
+            file.doubt(
                     extreme,
                     ", which is implausible",
                     "Give the file's unit as --rate-unit, or accept it with --trust " + file.path);

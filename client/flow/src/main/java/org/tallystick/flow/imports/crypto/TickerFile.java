@@ -21,9 +21,12 @@ import org.tallystick.flow.imports.kinds.OtherData;
 final class TickerFile implements Closeable {
     static final long MAX_SLACK_NS = TimeUnit.MINUTES.toNanos(1);
 
+    /** Deribit quotes its rates for 8 hours, also in a history that has a row for each hour. */
+    private static final long DERIBIT_INTERVAL_NS = TimeUnit.HOURS.toNanos(8);
+
     private static final Pattern JSON_START = Pattern.compile("\\s*[\\[{]");
 
-    /** What the user gave it for. Empty for a log of levels or trades, in which a bad ticker is only a warning. */
+    /** What the user gave it for. Empty for a log of levels or trades, in which a bad ticker is only a doubt. */
     final Set<Kind> kinds;
 
     final Ticker.Source source;
@@ -47,16 +50,15 @@ final class TickerFile implements Closeable {
 
     private long latestNs;
     private long others;
-    private long faults;
-    private String firstFault;
 
     /**
      * What holds for all files of an import.
      *
      * @param rateUnit null unless the user has given it
+     * @param rateHours for which a continuous rate is quoted; 0 unless the user has given them
      * @param zone of a history's dates that state none; null unless the user has given it
      */
-    record Options(BookSymbols books, RateUnit rateUnit, ZoneId zone) {}
+    record Options(BookSymbols books, RateUnit rateUnit, int rateHours, ZoneId zone) {}
 
     TickerFile(SideFile file, Set<Kind> kinds, Options options) throws IOException {
         this.file = file;
@@ -113,6 +115,9 @@ final class TickerFile implements Closeable {
                 }
                 ticker.file = file;
                 ticker.row = source.row();
+                if (ticker.isPaid && !ticker.isCertain && ticker.intervalNs == 0 && isOfDeribit()) {
+                    ticker.intervalNs = DERIBIT_INTERVAL_NS;
+                }
                 if (isImported()) {
                     if (sorted == null) {
                         checkOrder();
@@ -124,17 +129,20 @@ final class TickerFile implements Closeable {
                 if (!kinds.isEmpty() || e.getCause() != null) {
                     throw e;
                 }
-                firstFault = faults == 0 ? e.getMessage() : firstFault;
-                faults++;
+                file.doubt(e);
             }
         }
+    }
+
+    private boolean isOfDeribit() {
+        return "deribit".equalsIgnoreCase(books.suffix.firstOr(""));
     }
 
     private boolean isImported() throws FlowFormatException {
         if (ticker.symbol == null) {
             onlySymbol = onlySymbol == null ? books.ofFile(file, books.only()) : onlySymbol;
             ticker.symbol = onlySymbol;
-        } else if (ticker.isPaid) {
+        } else if (ticker.isPaid || ticker.symbol.contains("/")) {
             ticker.symbol = books.spelled(ticker.symbol);
         }
         if (ticker.symbol == null) {
@@ -173,7 +181,6 @@ final class TickerFile implements Closeable {
             source.addPassedOver(counts);
         }
         counts.remark("mark prices and funding rates of other symbols, skipped", others);
-        counts.remark("warning: " + firstFault + ". Mark price messages skipped", faults);
     }
 
     @Override

@@ -71,7 +71,7 @@ abstract class TickerJson implements Ticker.Source {
         return VenueLog.isNumber(text.startsWith("-") ? text.substring(1) : text) ? new BigDecimal(text) : null;
     }
 
-    private FlowFormatException unexpected(JsonNode message, String key, String expected) {
+    final FlowFormatException unexpected(JsonNode message, String key, String expected) {
         return fault(key + " \"" + JsonLines.shown(message.path(key).asText()) + "\" is not " + expected);
     }
 
@@ -154,9 +154,10 @@ abstract class TickerJson implements Ticker.Source {
         }
     }
 
-    /** Responses to {@code GET /fapi/v1/fundingRate}, or the same from ccxt, on any number of lines. */
+    /** Responses to {@code GET /fapi/v1/fundingRate}, or ccxt's history or polled rates, on any number of lines. */
     static final class History extends TickerJson {
         private static final List<String> TIME_KEYS = List.of("fundingTime", "timestamp", "datetime");
+        private static final String HOURLY_RATE = "interest_1h";
         private static final int MAX_LENGTH = 1 << 26;
 
         private final Path file;
@@ -210,12 +211,19 @@ abstract class TickerJson implements Ticker.Source {
 
         private Ticker read(JsonNode entry) throws FlowFormatException {
             Ticker ticker = new Ticker();
-            ticker.isPaid = true;
             ticker.symbol = entry.path("symbol").asText(null);
             String key = TIME_KEYS.stream().filter(entry::has).findFirst().orElse(TIME_KEYS.get(0));
             long dateNs = CsvRows.timeOfDate(entry.path(key).asText());
             ticker.timeNs = dateNs > 0 ? dateNs : time(entry, key);
+            ticker.isCertain = TIME_KEYS.get(0).equals(key);
+            ticker.setFunding(
+                    entry.hasNonNull("fundingTimestamp") ? time(entry, "fundingTimestamp") : 0,
+                    entry.path("interval").asText());
             readRate(ticker, entry, "fundingRate");
+            JsonNode info = entry.path("info");
+            if (info.hasNonNull(HOURLY_RATE) && !ticker.setHourlyRate(number(info, HOURLY_RATE))) {
+                throw unexpected(info, HOURLY_RATE, Recorded.RATE_EXPECTED);
+            }
             ticker.mark = price(entry, "markPrice");
             return ticker;
         }

@@ -39,11 +39,16 @@ final class TickerTable implements Ticker.Source {
 
     private static final int PERCENT_DECIMALS = 16;
     private static final Pattern LOCAL_TIME = Pattern.compile("[^:]*\\d:\\d\\d(:\\d\\d([.,]\\d*)?)?");
-    private static final Pattern HOURS = Pattern.compile("(?i)([248]) ?(h|hours)?");
+
+    /** Deribit's {@code interest_1h} within its raw row, as Python or JSON prints it. */
+    private static final Pattern HOURLY_RATE =
+            Pattern.compile("interest_1h['\"]+: *['\"]*(-?\\d{1,9}(\\.\\d{1,30})?([eE]-?\\d\\d?)?)");
 
     /** The time comes first. Binance's older files have no header, and their columns in this order. */
     private enum Layout {
-        HISTORY("funding_time funding_rate", "funding_time funding_interval_hours funding_rate mark_price symbol"),
+        HISTORY(
+                "funding_time funding_rate",
+                "funding_time funding_interval_hours funding_rate mark_price symbol funding_timestamp info"),
         CANDLES(
                 "open_time open close close_time",
                 "open_time open high low close volume close_time quote_volume count taker_buy_volume"
@@ -172,27 +177,45 @@ final class TickerTable implements Ticker.Source {
         if (ticker.timeNs < FIRST_SPREADSHEET_DAY * 3 && ticker.timeNs > FIRST_SPREADSHEET_DAY) {
             throw rows.unexpected(0, "a time, but a spreadsheet's number of a day: save the column as dates");
         }
-        ticker.isPaid = true;
+        ticker.isCertain = history == null || history.isCertain();
         readRate(
                 ticker, history != null && names().get(column("funding_rate")).contains("%") ? RateUnit.PERCENT : null);
         ticker.mark = hasHeader ? price("mark_price") : null;
+        ticker.setFunding(
+                ticker.isCertain ? 0 : rows.time(column("funding_timestamp")),
+                rows.text(column("funding_interval_hours")));
+        if (history != null) {
+            readHourlyRate(ticker);
+        }
         if (LOCAL_TIME.matcher(rows.text(0)).matches()) {
             placeInZone(ticker);
         }
         return ticker;
     }
 
+    private void readHourlyRate(Ticker ticker) throws FlowFormatException {
+        int column = column("info");
+        Matcher inRow = HOURLY_RATE.matcher(rows.text(column));
+        BigDecimal paid = inRow.find() ? new BigDecimal(inRow.group(1)) : null;
+        if (names().get(column).endsWith("1h")) {
+            paid = rows.number(column);
+        }
+        if (paid != null && !ticker.setHourlyRate(paid)) {
+            throw rows.unexpected(column, Recorded.RATE_EXPECTED);
+        }
+    }
+
     /** A venue's page exports the time of the browser, so only the schedule can show that it is not UTC. */
     private void placeInZone(Ticker ticker) {
         ZoneId zone = history == null || history.zone() == null ? options.zone() : history.zone();
-        Matcher hours = HOURS.matcher(rows.text(column("funding_interval_hours")));
         if (zone != null) {
             LocalDateTime local = LocalDateTime.ofInstant(TimeSpan.time(ticker.timeNs), ZoneOffset.UTC);
             ticker.timeNs -=
                     TimeUnit.SECONDS.toNanos(zone.getRules().getOffset(local).getTotalSeconds());
-        } else if (hours.matches()
-                && (ticker.timeNs + TickerFile.MAX_SLACK_NS) % (Integer.parseInt(hours.group(1)) * HOUR_NS)
-                        > 2 * TickerFile.MAX_SLACK_NS) {
+        } else if (ticker.isPaid
+                && ticker.intervalNs > HOUR_NS
+                && options.rateHours() == 0
+                && (ticker.timeNs + TickerFile.MAX_SLACK_NS) % ticker.intervalNs > 2 * TickerFile.MAX_SLACK_NS) {
             offSchedule.add(rows.row(), () -> "the time " + JsonLines.shown(rows.text(0)));
         }
     }
@@ -207,7 +230,10 @@ final class TickerTable implements Ticker.Source {
         ticker.index = price("index_price");
         readRate(
                 ticker, unitOfVenue(exchange.isEmpty() ? options.books().suffix.firstOr("") : exchange, ticker.timeNs));
-        if (ticker.rate != null && ticker.unit == RateUnit.ABSOLUTE && options.rateUnit() == null) {
+        if (ticker.rate != null
+                && ticker.unit == RateUnit.ABSOLUTE
+                && options.rateUnit() == null
+                && options.rateHours() == 0) {
             absolute.add(rows.row());
         }
         ticker.dueNs = rows.time(column("funding_timestamp"));
@@ -270,15 +296,14 @@ final class TickerTable implements Ticker.Source {
     public void addPassedOver(ImportCounts counts) {
         passed.columns(rows, names(), history == null ? List.of() : history.unused());
         passed.addTo(counts);
-        file.warn(
+        file.doubt(
                 offSchedule,
                 " has no zone and is read as UTC, where fundings of that interval fall at other hours",
                 "Give the zone of the file as --zone");
-        file.warn(
+        file.doubt(
                 absolute,
-                "Kraken's rates of this time are amounts for one contract and hour. The flow pays that amount once at"
-                        + " each funding time, although the venue paid for every hour",
-                "Accept that with --rate-unit absolute, or give --funding a history of payments");
+                "Kraken's rates of this time are amounts for one contract and hour, not for one funding",
+                "Pay them for each hour with --rate-hours 1, or once at each funding time with --rate-unit absolute");
         String remark = "between the open and the close of a candle, the mark price follows the book";
         if (layout == Layout.CANDLES && kinds.contains(Recorded.Kind.MARK) && !counts.remarks.contains(remark)) {
             counts.remarks.add(remark);

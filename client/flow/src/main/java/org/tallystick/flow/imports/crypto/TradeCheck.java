@@ -130,7 +130,7 @@ final class TradeCheck {
         openedNs = openedNs == 0 ? timeNs : openedNs;
         quiet++;
         if (frozen != null && timeNs - frozen.timeNs() > ECHO_NS) {
-            file.warn(
+            file.doubt(
                     frozen.row(),
                     spec.symbol() + " trades at new prices, but has no price level from " + time(beforeNs) + " to "
                             + time(timeNs) + ", so its trades meet a frozen book");
@@ -175,12 +175,12 @@ final class TradeCheck {
         String remedy = "Give the unit of its quantities as --trades-unit, or accept it with --trust " + file.path;
         // In a sound file, many levels lose exactly what has traded, and few lose ten or a hundred times that.
         if (scaled.count() > 1 && scaled.count() > 3 * exact) {
-            file.warn(scaled, "", remedy);
+            file.doubt(scaled, "", remedy);
         } else if (oversized.count() > 1 && 2 * oversized.count() > atLevels) {
-            file.warn(oversized, "", remedy);
+            file.doubt(oversized, "", remedy);
         }
         if (2 * copies.count() > twins) {
-            file.warn(copies, "the trade equals the one before, but its level loses it only once. Both are made");
+            file.doubt(copies, "the trade equals the one before, but its level loses it only once");
         }
         if (pauses >= FEWEST_PAUSES) {
             checkCovered(first, quietAtStart, openedNs, first.timeNs());
@@ -190,7 +190,7 @@ final class TradeCheck {
 
     private void checkCovered(LevelEvent nearest, long messages, long fromNs, long toNs) {
         if (messages >= FEWEST_QUIET_MESSAGES && messages > EXCESS * longestPause && toNs - fromNs > ECHO_NS) {
-            file.warn(
+            file.doubt(
                     nearest.row(),
                     spec.symbol() + " has price levels but no trades from " + time(fromNs) + " to " + time(toNs)
                             + ": does the file cover that time?");

@@ -229,12 +229,12 @@ final class TradeFile implements VenueSource {
     @Override
     public void addPassedOver(ImportCounts all) {
         source.addPassedOver(all);
-        file.warn(
+        file.doubt(
                 !hasSingles && doubled.count() >= FEWEST_DOUBLED ? doubled : replayed,
-                "the trade equals an earlier row. Both are made, since no id shows that they are one");
+                "the trade equals an earlier row, and no id shows whether they are one");
         for (Tape tape : tapes) {
             if (!tape.hasKept) {
-                file.warn(
+                file.doubt(
                         tape.firstRow,
                         "the trades of " + tape.symbol + " are " + tape.trades + " and its price levels " + tape.levels
                                 + ", so the flow has none of them");

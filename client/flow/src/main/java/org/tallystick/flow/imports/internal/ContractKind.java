@@ -3,11 +3,8 @@ package org.tallystick.flow.imports.internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
@@ -94,53 +91,47 @@ public enum ContractKind {
                 .findFirst();
     }
 
-    private static ContractKind of(InstrumentSpec spec) {
+    private static ContractKind of(InstrumentSpec spec, boolean hasTerms) {
         for (ContractKind kind : values()) {
             if (spec.name().endsWith("(" + kind + ")")) {
                 return kind;
             }
         }
         boolean isRenamed = spec.symbol().contains("~");
-        return of("", isRenamed ? spec.name() : spec.symbol());
+        return hasTerms ? LINEAR : of("", isRenamed ? spec.name() : spec.symbol());
     }
 
     /** The name of an imported instrument. It carries the kind to a backtest, which does not know the venue. */
     public static String nameOf(InstrumentSpec spec, String venue) {
         String recorded = spec.name().isEmpty() ? spec.symbol() : spec.name();
         ContractKind kind = of(venue, recorded);
-        return kind == LINEAR && of(spec) == LINEAR ? spec.name() : recorded + " (" + kind + ")";
+        return kind == LINEAR && of(spec, false) == LINEAR ? spec.name() : recorded + " (" + kind + ")";
     }
 
-    /** One warning for each kind of contract whose money the exchange would count wrongly. */
-    public static List<String> warnings(Instruments instruments) {
-        List<String> warnings = new ArrayList<>();
+    /** Why a backtest cannot count the money of these instruments, each cause with its remedy; empty if it can. */
+    public static List<String> doubts(Instruments instruments) {
+        List<String> doubts = new ArrayList<>();
         for (ContractKind kind : List.of(INVERSE, QUANTO)) {
             List<String> symbols = instruments.all().stream()
-                    .filter(spec -> of(spec) == kind)
+                    .filter(spec -> of(spec, instruments.hasAssets()) == kind)
                     .map(InstrumentSpec::symbol)
                     .toList();
             if (!symbols.isEmpty()) {
-                warnings.add(kind.warning(symbols));
+                doubts.add(kind.doubt(symbols));
             }
         }
-        return warnings;
-    }
-
-    /** One warning for each recorded file with contracts whose multiplier is still missing. */
-    public static List<String> multiplierWarnings(Instruments instruments) {
-        Map<String, List<String>> bySource = IntStream.range(0, instruments.count())
-                .boxed()
-                .collect(Collectors.groupingBy(
-                        instruments::needsMultiplier,
-                        TreeMap::new,
-                        Collectors.mapping(index -> instruments.get(index).symbol(), Collectors.toList())));
-        bySource.remove("");
-        return bySource.entrySet().stream()
-                .map(each -> each.getKey() + ": " + listed(each.getValue())
-                        + ": the venue counts contracts, not coins. Profit, fees, margin and funding are wrong unless a"
-                        + " contract is 1 coin; give its size in coins with --multiplier "
-                        + each.getValue().get(0) + "=SIZE")
+        List<String> unsized = IntStream.range(0, instruments.count())
+                .filter(index -> !instruments.needsMultiplier(index).isEmpty())
+                .mapToObj(index -> instruments.get(index).symbol())
                 .toList();
+        if (!unsized.isEmpty()) {
+            doubts.add(listed(unsized) + ": the venue counts contracts, not coins, so a backtest or paper trading needs"
+                    + " the size of a contract in coins: give --multiplier " + unsized.get(0) + "=SIZE");
+        }
+        for (String stored : instruments.storedDoubts()) {
+            doubts.add("the flow's import had a doubt, so a backtest or paper trading needs a new import: " + stored);
+        }
+        return doubts;
     }
 
     private static String listed(List<String> symbols) {
@@ -149,10 +140,10 @@ public enum ContractKind {
                 + (symbols.size() > shown ? " and " + (symbols.size() - shown) + " more" : "");
     }
 
-    private String warning(List<String> symbols) {
+    private String doubt(List<String> symbols) {
         return listed(symbols) + ": " + this + (symbols.size() == 1 ? " contract, " : " contracts, ") + meaning
-                + ". The book is right, but profit, fees, margin and funding are wrong in a backtest or in paper trading,"
-                + " which count quantity times price; use a linear contract";
+                + ". The book is right, but a backtest or paper trading would count wrong money: import a linear"
+                + " contract with --symbol. If this one is linear, end its name in the instruments file with (linear)";
     }
 
     @Override

@@ -17,7 +17,7 @@ public final class PriceCheck {
     /** Mark and index prices also carry a premium. */
     private static final double NEAR = 1.05;
 
-    /** One price at this ratio is worth a warning. */
+    /** One price at this ratio is a doubt. */
     private static final double FAR = 1.1;
 
     /** A price at this ratio belongs to another symbol or has another unit. */
@@ -85,7 +85,7 @@ public final class PriceCheck {
     }
 
     /**
-     * Takes a price above 0, and returns false if the row must be left out.
+     * Takes a price above 0, and returns false if it is so far off that it would upset the other checks.
      *
      * @param hasLevel whether the book has orders at the price, which a sweep can reach at any distance
      */
@@ -147,11 +147,11 @@ public final class PriceCheck {
                     rows.first(),
                     rows.detail() + ", and no trade fits the book: is it of another symbol, day or unit?");
         }
-        file.warn(foreign, ", so the row is left out: is it of another symbol, kind or unit?");
+        file.doubt(foreign, ": is it of another symbol, kind or unit?");
         if (off.count() >= FEWEST_FOR_A_MAJORITY && off.count() > agreeing) {
-            file.warn(off, ", and most rows are off the book: is the file of another symbol or time?");
+            file.doubt(off, ", and most rows are off the book: is the file of another symbol or time?");
         } else {
-            file.warn(far, "");
+            file.doubt(far, "");
         }
     }
 }

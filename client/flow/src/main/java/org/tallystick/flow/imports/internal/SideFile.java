@@ -3,6 +3,7 @@ package org.tallystick.flow.imports.internal;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -11,22 +12,19 @@ import org.tallystick.flow.imports.ImportCounts;
 
 /**
  * A file that is imported beside a book, such as trades or mark prices, and the findings of comparing the two. A fault with
- * one right reading is repaired and counted. Any other fault gets a warning, unless the user trusts the file.
+ * one right reading is repaired and counted. Any other fault is a doubt, which stops the import unless the user trusts the
+ * file.
  */
 public final class SideFile {
-    private static final int MAX_WARNINGS = 10;
+    private static final int MAX_DOUBTS = 10;
 
     public final Path path;
-
-    /** The option that gave the file, such as {@code --trades}. */
-    public final String option;
 
     /** Whether the user has vouched for the file: no row is then left out for its time or price, and nothing is doubted. */
     public final boolean isTrusted;
 
     private final Map<Repair, Rows> repairs = new EnumMap<>(Repair.class);
-    private final Set<String> warnings = new LinkedHashSet<>();
-    private long untold;
+    private final Set<String> doubts = new LinkedHashSet<>();
 
     /** What an import does to rows that have one right reading. */
     public enum Repair {
@@ -77,9 +75,8 @@ public final class SideFile {
         }
     }
 
-    public SideFile(Path path, String option, boolean isTrusted) {
+    public SideFile(Path path, boolean isTrusted) {
         this.path = path;
-        this.option = option;
         this.isTrusted = isTrusted;
     }
 
@@ -88,36 +85,43 @@ public final class SideFile {
         repairs.computeIfAbsent(repair, none -> new Rows()).add(row);
     }
 
-    /** Warns of the first of these rows, if there is one. The problem follows the row's description. */
-    public void warn(Rows rows, String problem) {
-        warn(rows, problem, remedy());
+    /** Doubts the first of these rows, if there is one. The problem follows the row's description. */
+    public void doubt(Rows rows, String problem) {
+        doubt(rows, problem, remedy());
     }
 
-    /** Warns of these rows, and names another remedy than trust. */
-    public void warn(Rows rows, String problem, String remedy) {
+    /** Doubts these rows, and names another remedy than trust. */
+    public void doubt(Rows rows, String problem, String remedy) {
         if (rows.count > 0) {
-            warn(rows.first, rows.detail + problem + (rows.count > 1 ? " (" + rows.count + " such rows)" : ""), remedy);
+            doubt(
+                    rows.first,
+                    rows.detail + problem + (rows.count > 1 ? " (" + rows.count + " such rows)" : ""),
+                    remedy);
         }
     }
 
-    /** Warns of a row, or of the whole file with {@link FlowFormatException#NO_ROW}. */
-    public void warn(long row, String problem) {
-        warn(row, problem, remedy());
+    /** Doubts a row, or of the whole file with {@link FlowFormatException#NO_ROW}. */
+    public void doubt(long row, String problem) {
+        doubt(row, problem, remedy());
     }
 
-    /** Warns of a row, and names another remedy than trust. */
-    public void warn(long row, String problem, String remedy) {
-        if (isTrusted) {
-            return;
-        }
-        if (warnings.size() < MAX_WARNINGS) {
-            warnings.add(fault(row, join(problem, remedy)).getMessage());
-        } else {
-            untold++;
+    /** Doubts a row, and names another remedy than trust. */
+    public void doubt(long row, String problem, String remedy) {
+        add(fault(row, join(problem, remedy)).getMessage());
+    }
+
+    /** Doubts a row that cannot be read, and that trust would skip. */
+    public void doubt(FlowFormatException unreadable) {
+        add(join(unreadable.getMessage(), remedy()));
+    }
+
+    private void add(String doubt) {
+        if (!isTrusted && doubts.size() < MAX_DOUBTS) {
+            doubts.add(doubt);
         }
     }
 
-    /** Stops the import of a file that cannot give a right result, unless the file is trusted. */
+    /** Stops the import without reading on, unless the file is trusted. */
     public void reject(long row, String problem) throws FlowFormatException {
         if (!isTrusted) {
             throw fault(row, join(problem, remedy()));
@@ -134,14 +138,17 @@ public final class SideFile {
     }
 
     private String remedy() {
-        return "Check the file of " + option + ", or accept it with --trust " + path;
+        return "Check the file, or accept it with --trust " + path;
     }
 
-    /** Reports the findings. Call it once, after the last row. */
+    /** Reports the repairs. Call it once, after the last row. */
     public void addTo(ImportCounts counts) {
         repairs.forEach((repair, rows) ->
                 counts.remarks.add(path + ": " + repair.text + ": " + rows.count + ", the first is row " + rows.first));
-        warnings.forEach(warning -> counts.remarks.add("warning: " + warning));
-        counts.remark("warning: " + path + ": further warnings", untold);
+    }
+
+    /** The first doubts, each with its row and remedy. */
+    public List<String> doubts() {
+        return List.copyOf(doubts);
     }
 }
