@@ -171,10 +171,13 @@ final class PriceLevelsTest {
 
     @Test
     void shouldDoubtALogWhoseTradesOutlastItsLevels() throws IOException {
-        String log = update(0, 10, "5@100", "4@103") + trade(5, 1, 3, 100, true) + trade(90_000, 2, 1, 95, true);
+        String log = update(0, 10, "5@100", "4@103")
+                + trade(5, 1, 3, 100, true)
+                + update(9, 11, "2@100", "4@103")
+                + trade(90_000, 2, 1, 95, true);
         String doubt = assertThrows(IOException.class, () -> outcome(log)).getMessage();
         assertTrue(doubt.contains("give the log as --trades too"), doubt);
-        assertEquals("/ B5@100 S4@103", outcome(CryptoFormat.BINANCE, log, folder.resolve("data")));
+        assertEquals("S3@100 / B2@100 S4@103", outcome(CryptoFormat.BINANCE, log, folder.resolve("data")));
     }
 
     @Test
