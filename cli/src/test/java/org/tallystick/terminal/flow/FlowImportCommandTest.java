@@ -49,17 +49,17 @@ final class FlowImportCommandTest {
         String command = "--format|tardis|" + levels + "|--trades|" + trades + "|--funding|" + rates + "|--out|" + flow
                 + "|--zone|Asia/Tokyo";
 
-        assertEquals(ExitCodes.DONE, run((Object[]) command.split("\\|")), err::toString);
-        assertTrue(out.toString().contains("accept it with --trust " + trades), out::toString);
-        assertTrue(out.toString().contains("give --rate-unit percent"), out::toString);
+        assertEquals(ExitCodes.FAILED, run((Object[]) command.split("\\|")), out::toString);
+        assertTrue(err.toString().contains("accept it with --trust " + trades), err::toString);
+        assertTrue(err.toString().contains("give --rate-unit percent"), err::toString);
+        assertFalse(Files.exists(flow));
 
-        out.getBuffer().setLength(0);
         String settled = command + "|--rate-unit|percent|--trades-unit|0.01|--trust|";
         assertEquals(ExitCodes.DONE, run((Object[]) (settled + trades).split("\\|")), err::toString);
         assertFalse(out.toString().contains("warning"), out::toString);
         assertTrue(Files.readString(flow).matches("(?s).*,IOC,20,3,.*,FUNDING,ABC,.*,0\\.0001\\n.*"));
 
-        assertEquals(ExitCodes.WRONG_USAGE, run((Object[]) (settled + levels).split("\\|")));
+        assertEquals(ExitCodes.WRONG_USAGE, run((Object[]) (settled + flow).split("\\|")));
     }
 
     @Test
