@@ -463,6 +463,19 @@ final class SideFilesTest {
     }
 
     @Test
+    void shouldNotPayEightHoursForOneRowThatLacksItsHourlyRate() throws IOException {
+        Path rates = file(
+                "rates.csv",
+                "timestamp,fundingRate,interval,interest_1h",
+                "@3600,0.0001,8h,0.00001",
+                "@7200,0.0001,8h,");
+        assertStops("--rate-hours 8", importer -> importer.with(FUNDING, rates), "0 100 101", "7260 100 101");
+
+        run(importer -> importer.with(FUNDING, rates).withRateHours(8), "0 100 101", "7260 100 101");
+        assertEquals("3600:100.5x0.00001 7200:100.5x0.0000125", rows("FUNDING"));
+    }
+
+    @Test
     void shouldDoubtAHistoryThatLacksAFundingOfItsInterval() throws IOException {
         Path rates = file("rates.csv", "@0,4,0.0001", "@28800,4,0.0001");
         assertStops(

@@ -31,9 +31,6 @@ final class Perpetual {
     private static final List<Kind> PRICES = List.of(Kind.MARK, Kind.INDEX);
     private static final long STALE_NS = TimeUnit.HOURS.toNanos(1);
 
-    /** No venue settles more often. */
-    private static final long SHORTEST_INTERVAL_NS = TimeUnit.MINUTES.toNanos(30);
-
     /** Most venues pay at the multiples of this, and none pays less often. */
     private static final long USUAL_INTERVAL_NS = TimeUnit.HOURS.toNanos(8);
 
@@ -127,35 +124,14 @@ final class Perpetual {
     private void addPayment(Ticker payment, Ticker.Source source) throws FlowFormatException {
         Map.Entry<Long, Ticker> same = fundings.ceilingEntry(payment.timeNs - SAME_FUNDING_NS);
         if (same == null || same.getKey() - payment.timeNs > SAME_FUNDING_NS) {
-            checkApart(payment, fundings.lowerEntry(payment.timeNs), source);
-            checkApart(payment, same, source);
+            PaymentSpacing.check(payment, fundings.lowerEntry(payment.timeNs), source);
+            PaymentSpacing.check(payment, same, source);
             fundings.put(payment.timeNs, payment);
             check(payment).sample(payment);
         } else if (same.getValue().rate.compareTo(payment.rate) != 0) {
             throw source.fault("a second funding at " + time(payment.timeNs) + ", with another rate");
         } else if (same.getValue().file.equals(payment.file)) {
             payment.file.repair(SideFile.Repair.REPEATED, payment.row);
-        }
-    }
-
-    /** Rejects rows that only observe a rate, since paying each would multiply the funding. Trust does not settle that. */
-    private static void checkApart(Ticker payment, Map.Entry<Long, Ticker> neighbour, Ticker.Source source)
-            throws FlowFormatException {
-        if (neighbour == null) {
-            return;
-        }
-        long apartNs = Math.abs(payment.timeNs - neighbour.getKey());
-        long intervalNs = Math.min(payment.intervalNs, neighbour.getValue().intervalNs);
-        if (apartNs < intervalNs - TickerFile.MAX_SLACK_NS) {
-            long hours = TimeUnit.NANOSECONDS.toHours(intervalNs);
-            throw source.fault("the rate is for an interval of " + hours + " h, but another row is only "
-                    + TimeUnit.NANOSECONDS.toSeconds(apartNs) + " s away. If funding is continuous, give --rate-hours "
-                    + hours + "; if each was paid in full, name the time funding_time and leave out the interval");
-        }
-        if (apartNs < SHORTEST_INTERVAL_NS && !payment.isCertain) {
-            throw source.fault("less than 30 minutes from another row, so the rates seem to be forecasts, not payments."
-                    + " If funding is continuous, give the hours that a rate is for, as in --rate-hours 8; if each was"
-                    + " paid, name the time funding_time, in JSON fundingTime");
         }
     }
 

@@ -42,7 +42,7 @@ final class TickerTable implements Ticker.Source {
 
     /** Deribit's {@code interest_1h} within its raw row, as Python or JSON prints it. */
     private static final Pattern HOURLY_RATE =
-            Pattern.compile("interest_1h['\"]+: *['\"]*(-?\\d{1,9}(\\.\\d{1,30})?([eE]-?\\d\\d?)?)");
+            Pattern.compile("interest_1h['\"]+:\\h*['\"]*(-?\\d{1,9}(\\.\\d{1,30})?([eE]-?\\d\\d?)?)");
 
     /** The time comes first. Binance's older files have no header, and their columns in this order. */
     private enum Layout {
