@@ -226,6 +226,12 @@ public final class StoreQueries {
                         rows(REJECTIONS, own + " AND kind = 'NEW_ORDER'" + instrument, range)));
     }
 
+    /** The triggers of the alerts of a participant, or of one of its accounts. */
+    public List<EventRow> triggeredAlerts(int participantId, int accountId, int instrumentId, RowRange range) {
+        String own = owner("", participantId, accountId) + " AND " + is("instrument_id", instrumentId);
+        return rows(ExportTable.ALERTS, own + " AND kind = 'TRIGGERED'", range);
+    }
+
     /** The first events of the transaction with an event, without those {@link #OF_ACCOUNTS}. */
     public List<EventRow> transaction(long seq, int limit) {
         String position = ExportTable.OF_EVENTS.stream()

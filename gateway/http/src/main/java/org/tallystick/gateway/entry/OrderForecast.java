@@ -11,6 +11,7 @@ import org.tallystick.client.clearing.LedgerReplica;
 import org.tallystick.client.clearing.OrderCost;
 import org.tallystick.client.clearing.Position;
 import org.tallystick.client.clearing.ProjectedPosition;
+import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.gateway.market.Asset;
@@ -91,9 +92,30 @@ final class OrderForecast {
     }
 
     BigDecimal value(long lots) {
+        return valueOf(fills(lots));
+    }
+
+    /** {@return the value of what the book offers to an order that cannot wait; else of all lots at the order's price} */
+    BigDecimal tradedValue(long lots) {
+        return isImmediate()
+                ? valueOf(fills(lots).stream().filter(Fill::isImmediate).toList())
+                : valueOf(List.of(new Fill(lots, ticks, false)));
+    }
+
+    private boolean isImmediate() {
+        return !order.canRest() && !order.sleeps() && !isForAuction;
+    }
+
+    private BigDecimal valueOf(List<Fill> fills) {
         ExactNumber sum = new ExactNumber();
-        fills(lots).forEach(fill -> sum.add(instrument.contract().value(new ExactNumber().set(fill.lots), fill.ticks)));
+        fills.forEach(fill -> sum.add(instrument.contract().value(new ExactNumber().set(fill.lots), fill.ticks)));
         return instrument.quote().amount(sum);
+    }
+
+    BigDecimal takerFee(BigDecimal value) {
+        return instrument
+                .quote()
+                .amount(Contract.fee(new ExactNumber().set(value.unscaledValue()), instrument.takerFeePpm()));
     }
 
     /** {@return the funds check that lets all of it trade} A market order trades only as far as it could pay for every lot. */
@@ -134,7 +156,7 @@ final class OrderForecast {
     ObjectNode json(long lots) {
         List<Fill> fills = fills(lots);
         BigDecimal mark = markFor(fills);
-        if (!order.canRest() && !order.sleeps() && !isForAuction) {
+        if (isImmediate()) {
             fills.removeIf(fill -> !fill.isImmediate);
             if (!hasLimit() && costAt(lots, ticks).passes()) {
                 long affordable = OrderSize.largest(

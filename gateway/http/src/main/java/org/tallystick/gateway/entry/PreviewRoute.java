@@ -88,22 +88,27 @@ record PreviewRoute(OrderRequests requests) {
                     checkedQuantity,
                     BigDecimal.valueOf(checkedPrice, asset.priceDecimals()),
                     order.isReduceOnly()));
+            long lots = cost.quantity().unscaledValue().longValueExact() / asset.lotSize();
             json.put("qty", cost.quantity().toPlainString())
                     .put("currency", cost.quote().symbol())
                     .put("fundsCurrency", cost.asset().symbol())
                     .put("available", cost.available().add(cost.needed()).toPlainString())
                     .put("deferred", order.sleeps() ? Boolean.TRUE : null);
             if (price != Fields.ABSENT) {
+                BigDecimal value = forecast.tradedValue(lots);
                 json.put("price", asset.price(price))
-                        .put("value", cost.value().toPlainString())
-                        .put("fee", cost.takerFee().toPlainString());
+                        .put("value", value.toPlainString())
+                        .put("fee", forecast.takerFee(value).toPlainString());
             }
             if (price != Fields.ABSENT || !needsPrice) {
-                json.put(asset.isDerivative() ? "margin" : "hold", cost.needed().toPlainString())
-                        .put("availableAfter", cost.available().toPlainString());
+                OrderCost whole = forecast.cost(lots);
+                json.put(
+                                asset.isDerivative() ? "margin" : "hold",
+                                whole.needed().toPlainString())
+                        .put("availableAfter", whole.available().toPlainString());
             }
             if (price != Fields.ABSENT && forecast.hasMark() && cost.reason() != RejectReason.NOT_REDUCING) {
-                json.set("after", forecast.json(cost.quantity().unscaledValue().longValueExact() / asset.lotSize()));
+                json.set("after", forecast.json(lots));
             }
             return refusal(cost, needsPrice, price != Fields.ABSENT);
         }

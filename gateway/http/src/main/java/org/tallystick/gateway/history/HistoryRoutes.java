@@ -29,6 +29,7 @@ import org.tallystick.gateway.http.Route;
 import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.http.Scope;
+import org.tallystick.gateway.market.AlertInfo;
 import org.tallystick.gateway.market.AskedAccounts;
 import org.tallystick.gateway.market.Asset;
 import org.tallystick.gateway.market.ChannelKind;
@@ -100,6 +101,8 @@ public final class HistoryRoutes {
         routes.get("/orders/ended", RouteRole.VIEW, Scope.HISTORY, past.list(past::ended, false))
                 .csv("orders")
                 .lenient();
+        routes.get("/alerts/triggered", RouteRole.VIEW, Scope.HISTORY, past.list(past::triggeredAlerts, false))
+                .csv("alerts");
         routes.get("/orders/{orderID}/why", RouteRole.VIEW, Scope.ONE, past::why)
                 .csv("steps")
                 .lenient();
@@ -260,6 +263,19 @@ public final class HistoryRoutes {
                         : endedBy(owner, row)
                                 .map(id ->
                                         orders.containsKey(id) ? orders.get(id).json() : endedWithoutRows(id, row)));
+    }
+
+    private ObjectNode triggeredAlerts(Call call) {
+        AskedAccounts owner = AskedAccounts.of(market, call);
+        int assetId = MarketRoutes.askedAssetId(market, call);
+        HistoryPage page =
+                HistoryPage.ofEvents(call, history.lastSeq(ChannelKind.REPORTS, null, owner.participantId()));
+        List<EventRow> alerts = ask(
+                page,
+                queries -> queries.triggeredAlerts(
+                        owner.participantId(), owner.accountId(), assetId, page.kept(store.start())));
+        return page.put(
+                Sparse.object(), "alerts", alerts, row -> Stream.of(new AlertInfo(market.assetOf(row), row).json()));
     }
 
     /** An order that was entered before the first events that the exchange still held. */
