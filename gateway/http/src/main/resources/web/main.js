@@ -19,6 +19,7 @@ import "./view/notice.js";
 import "./view/operator.js";
 import "./view/player.js";
 import "./view/keyboard.js";
+import "./view/repeats.js";
 import "./ticket/ticket.js";
 import { connect } from "./link/socket.js";
 

@@ -16,6 +16,9 @@ export const availableOf = (accountID, currency, shard) =>
 
 export const ownAccounts = () => state.session.user?.accounts ?? [];
 
+/** The id of the account that an order names, or else of the user's first. */
+export const accountOf = ({ account }) => (account ? Number(account) : ownAccounts()[0]?.accountID);
+
 export const accountChoices = (accounts) =>
   accounts.map(({ accountID, name }) => [String(accountID), name || "(no name)"]);
 
@@ -36,6 +39,12 @@ export const isMargined = (position) => Boolean(position.mark) && sign(position.
 
 export const marginedIn = (asset) =>
   [...state.positions.values()].filter((position) => position.assetID === asset?.assetID && isMargined(position));
+
+/** The losses of an account's positions in a currency since their last settlement. The exchange counts them as margin. */
+export const unsettledLoss = (balance) =>
+  [...state.positions.values()]
+    .filter((position) => balanceKey(position) === balanceKey(balance) && sign(position.unsettled) < 0)
+    .reduce((sum, { unsettled }) => subtract(sum, unsettled), "0");
 
 /** The average price, with at most two more decimals than a price has. */
 export function averageText({ assetID, averagePrice }) {

@@ -1,6 +1,6 @@
 // What the views need to know about an order, sent or still in the ticket.
 
-import { compare } from "./decimal.js";
+import { compare, sign, subtract } from "./decimal.js";
 import { hasSafeguards, state } from "./state.js";
 import { TAGGED_TERMS } from "./tagged-terms.js";
 import { dateAndClock, grouped, reasonText, refusalFigures, words } from "./words.js";
@@ -14,6 +14,9 @@ export const alertAsOrder = (alert) => ({
   orderID: `A${alert.shard ? `${alert.shard}-` : ""}${alert.alertID}`,
   standing: "SLEEPING",
 });
+
+/** Whether the order has ended with some or all of its quantity untraded. */
+export const isCutShort = (order) => ["CANCELED", "EXPIRED"].includes(order.status) && !isAlert(order);
 
 export const isAlert = (order) => order.type === "ALERT";
 
@@ -50,7 +53,7 @@ export function waitingField(order) {
 
 export const waitingPrice = (order) => order[waitingField(order)];
 
-const becomesMarket = ({ type }) => ["MARKET", "STOP", "TRAILING_STOP"].includes(type);
+export const becomesMarket = ({ type }) => ["MARKET", "STOP", "TRAILING_STOP"].includes(type);
 
 /** In a derivative. Older rules allow it only for orders that cannot rest. */
 export const mayReduceOnly = (order) =>
@@ -71,6 +74,7 @@ export function describe(order, ticker = order.ticker ?? "") {
     order.type !== "LIMIT" && words(order.type).toLowerCase(),
     order.triggerPrice ?? order.stopPrice,
     order.limit && hasOwnLimit(order) && `at ${order.limit}`,
+    order.worstPrice && `at ${order.worstPrice} or better`,
   ]
     .filter(Boolean)
     .join(" ");
@@ -132,5 +136,7 @@ export function ending(order) {
   if (isAlert(order)) return "Cancelled";
   const total = `Filled ${grouped(order.filledQty)} in total, average price ${order.averagePrice}`;
   if (order.status === "FILLED") return total;
-  return `${statusText(order)}: ${endReason(order)}${order.averagePrice ? `. ${total}` : ""}`;
+  const rest = order.averagePrice && subtract(order.qty, order.filledQty);
+  const part = rest ? `. ${total}${sign(rest) > 0 ? `. ${grouped(rest)} did not trade` : ""}` : "";
+  return `${statusText(order)}: ${endReason(order)}${part}`;
 }

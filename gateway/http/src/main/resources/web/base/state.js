@@ -20,6 +20,8 @@ export const state = {
   nextPhase: undefined,
   /** Of the selected derivative: its mark price, index price, insurance fund and last funding. */
   marks: {},
+  /** The `asset`, `book` and `protection` of an instrument that a dialog trades while another is selected. */
+  watched: undefined,
   interval: "1m",
   candles: [],
   /** The averages that the chart draws, each as {kind, length}. */
@@ -32,6 +34,8 @@ export const state = {
   balances: new Map(),
   /** The newest liquidations, margin calls, haircuts and unpaid losses, oldest first. */
   marginEvents: [],
+  /** The newest alerts that have triggered, oldest first. */
+  triggeredAlerts: [],
   /** One page, newest first. It is only loaded while it is shown. */
   statement: [],
   /** One page of ended orders, in the same way. */
@@ -42,6 +46,8 @@ export const state = {
   blocks: [],
   /** The limits and blocks that the user may see. They are only loaded while they are shown. */
   limits: [],
+  /** Why the limits are not known, if so. */
+  limitsProblem: undefined,
   messages: [],
 };
 
@@ -107,5 +113,8 @@ export const commandNamed = (name) =>
   isRecorded() ? undefined : state.session.user?.commands.find((command) => command.name === name);
 
 export const isCall = (phase) => state.session.callPhases.includes(phase);
+
+/** The `book` and the `protection` of an instrument, as far as the page follows them. */
+export const marketOf = (asset) => [state, state.watched].find((market) => market?.asset === asset) ?? {};
 
 export const ordersOf = (asset) => [...state.orders.values()].filter((order) => order.assetID === asset?.assetID);

@@ -80,7 +80,7 @@ const REASONS = {
   MASS_CANCEL: "by cancel all",
   IOC_REMAINDER: "the remainder could not trade immediately",
   FOK_NOT_FILLABLE: "it could not trade in full",
-  MARKET_REMAINDER: "the book had no more liquidity for it",
+  MARKET_REMAINDER: "the book had no more liquidity for it within its worst price",
   FILL_LIMIT: "it reached the maximum number of fills for one order",
   REPLACED_BELOW_FILLED: "its new quantity was already filled",
   DISCONNECT: "its session lost the connection",

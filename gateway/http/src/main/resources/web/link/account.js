@@ -5,14 +5,15 @@ import { alertAsOrder, entryOf, isLeg, isOpen } from "../base/order.js";
 import { ofOtherShards, onShard } from "../base/shards.js";
 import { changed, follow, set, state } from "../base/state.js";
 import { grouped, words } from "../base/words.js";
-import { read } from "./http.js";
+import { assetName, read } from "./http.js";
 import { KEPT_MESSAGES, post, problem } from "./messages.js";
 import { tellEnd, tellReports } from "./order-notices.js";
 import { orderHistory } from "./paging.js";
 import { subscribe } from "./socket.js";
 
-const KEPT_FILLS = 1000;
+export const KEPT_FILLS = 1000;
 const KEPT_MARGIN_EVENTS = 200;
+const KEPT_ALERTS = 200;
 const MOST_LEG_LOOKUPS = 50;
 
 const loading = new Map();
@@ -43,13 +44,24 @@ export const presentOwner = () =>
 /** Calls an action when the user logs out, or another takes the place. */
 export const onOwnerLeaving = (action) => follow(["ownerLeft"], action);
 
-function loadHistory(path, use) {
+async function loadHistory(path, use) {
   const mine = {};
   loading.set(path, mine);
-  read(path, () => loading.get(path) === mine).then(
-    (page) => page && use(page),
-    (error) => problem(`Earlier orders and trades are missing. ${error.message}`),
+  const page = await read(path, () => loading.get(path) === mine).catch((error) =>
+    problem(`Earlier orders, alerts or trades are missing. ${error.message}`),
   );
+  if (loading.get(path) !== mine) return;
+  loading.delete(path);
+  if (page) use(page);
+  changed("fills");
+}
+
+/** Whether earlier trades or messages are still to come. */
+export const isLoadingHistory = () => loading.size > 0;
+
+function addTriggered(alerts) {
+  const all = new Map([...state.triggeredAlerts, ...alerts].map((alert) => [alert.orderID, alert]));
+  set({ triggeredAlerts: [...all.values()].sort(byTime).slice(-KEPT_ALERTS) });
 }
 
 /** A bracket of another program looks like a pair once its entry has filled. Only its steps tell the difference. */
@@ -73,7 +85,7 @@ function onOrders(snapshot) {
   for (const order of [...snapshot.orders, ...snapshot.alerts.map(alertAsOrder)])
     state.orders.set(order.orderID, order);
   changed("orders");
-  if (snapshot.gap === "SEEK") set({ messages: [] });
+  if (snapshot.gap === "SEEK") set({ messages: [], triggeredAlerts: [] });
   else if (snapshot.gap)
     post({ text: "The page was disconnected for too long, and has reloaded your orders", tone: "warn" });
   orderHistory.outdate();
@@ -81,6 +93,11 @@ function onOrders(snapshot) {
   findLegs(state.orders, shard);
   loadHistory(onShard("/orders/ended?limit=200", shard), ({ orders }) => {
     for (const order of orders) if (order.seq <= snapshot.seq) tellEnd(order);
+  });
+  loadHistory(onShard(`/alerts/triggered?limit=${KEPT_ALERTS}`, shard), ({ alerts }) => {
+    const earlier = alerts.filter(({ seq }) => seq <= snapshot.seq).map(alertAsOrder);
+    earlier.forEach(tellEnd);
+    addTriggered(earlier);
   });
 }
 
@@ -99,6 +116,7 @@ function onReports({ reports, shard }) {
       state.orders.delete(order.orderID);
       orderHistory.outdate();
     }
+    if (order.status === "TRIGGERED") addTriggered([order]);
   }
   tellReports(reports);
   changed("orders");
@@ -110,7 +128,16 @@ function addFills({ fills, busts = [] }) {
   const busted = new Set([...state.fills.filter((fill) => fill.busted), ...busts].map(fillKey));
   const all = new Map([...state.fills, ...fills].map((fill) => [fillKey(fill), fill]));
   for (const [key, fill] of all) fill.busted ||= busted.has(key);
-  set({ fills: [...all.values()].sort((a, b) => byTime(b, a)).slice(0, KEPT_FILLS) });
+  const sorted = [...all.values()].sort((a, b) => byTime(b, a));
+  const ofSelected = sorted.filter(({ assetID }) => assetID === state.asset?.assetID);
+  set({ fills: [...new Set([...sorted.slice(0, KEPT_FILLS), ...ofSelected.slice(0, KEPT_FILLS)])] });
+}
+
+/** The newest fills of all instruments may have none of the selected one. */
+function loadSelectedFills() {
+  if (!state.asset || state.fills.length < KEPT_FILLS) return;
+  const query = new URLSearchParams({ limit: KEPT_FILLS, busted: true, asset: assetName(state.asset) });
+  loadHistory(`/fills?${query}`, addFills);
 }
 
 function onFills(message, isSnapshot) {
@@ -120,6 +147,7 @@ function onFills(message, isSnapshot) {
     loadHistory(onShard(`/fills?limit=${KEPT_FILLS}&busted=true`, message.shard), (page) => {
       state.fillsKeptFrom.set(message.shard, page.keptFrom);
       addFills(page);
+      loadSelectedFills();
     });
   }
   addFills(message);
@@ -167,6 +195,7 @@ function onBlocks({ blocks, freezes = [], shard }) {
 
 const tooMany = (what) => () => problem(`You have too many accounts for this page to show their ${what}`);
 
+follow(["asset"], loadSelectedFills);
 follow(["session", "exchange"], () => {
   if (owner === presentOwner()) return;
   const hadOwner = Boolean(owner);
@@ -176,7 +205,7 @@ follow(["session", "exchange"], () => {
   loading.clear();
   state.fillsKeptFrom.clear();
   set({ orders: new Map(), fills: [], positions: new Map(), blocks: [], limits: [], messages: [] });
-  set({ balances: new Map(), marginEvents: [] });
+  set({ balances: new Map(), marginEvents: [], triggeredAlerts: [], limitsProblem: "Loading…" });
   if (hadOwner) changed("ownerLeft");
   if (!state.session.user?.roles.some((role) => ["view", "read", "trade"].includes(role))) return;
   ends = [

@@ -4,7 +4,7 @@ import { compare, sign } from "../base/decimal.js";
 
 const CHECKED_LEVELS = 10;
 
-function crc32(text) {
+export function crc32(text) {
   let crc = -1;
   for (let i = 0; i < text.length; i++) {
     crc ^= text.charCodeAt(i);

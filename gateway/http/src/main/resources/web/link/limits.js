@@ -9,15 +9,16 @@ const EVERY_MS = 2000;
 let isWanted = () => false;
 let isLoading = false;
 
-/** A failure is silent: the next round asks again, and the page already says when it is not live. */
+/** After a failure, the next round asks again. */
 export async function loadLimits() {
   const mayRead = state.session.user?.roles.some((role) => ["view", "read", "trade", "risk"].includes(role));
   if (isLoading || !isWanted() || !mayRead || !state.link.open || isRecorded() || !hasControls()) return;
   const owner = presentOwner();
   isLoading = true;
-  const answer = await request("GET", "/limits").catch(() => undefined);
+  const answer = await request("GET", "/limits").catch(({ message }) => ({ message }));
   isLoading = false;
-  if (answer && owner === presentOwner()) set({ limits: [...answer.blocks, ...answer.limits] });
+  if (owner !== presentOwner()) return;
+  set({ limits: answer.limits ? [...answer.blocks, ...answer.limits] : state.limits, limitsProblem: answer.message });
 }
 
 export function loadLimitsWhile(condition) {

@@ -29,12 +29,28 @@ let tickers = new Map();
 let loadingFor;
 let endTickers;
 let ends = [];
+let watchEnds = [];
 
-function onBook(message, isSnapshot) {
-  const book = isSnapshot ? { bids: message.bids, asks: message.asks } : update(state.book, message);
-  const isRight = checksum(book) === message.checksum;
-  set({ book: isRight ? book : undefined });
-  return isRight;
+/** Keeps the `book` and the `protection` of a market up to date. Returns the functions that unsubscribe. */
+function followBook(market, asset) {
+  const onBook = (message, isSnapshot) => {
+    const book = isSnapshot ? { bids: message.bids, asks: message.asks } : update(market.book, message);
+    market.book = checksum(book) === message.checksum ? book : undefined;
+    changed("book");
+    return Boolean(market.book);
+  };
+  const onProtection = ({ protection, nextPhase }) => {
+    Object.assign(market, { protection, nextPhase });
+    changed("protection", "nextPhase");
+  };
+  return [subscribe({ channel: "book", asset }, onBook), subscribe({ channel: "protection", asset }, onProtection)];
+}
+
+/** Follows the book of an instrument beside the selected one, until the next call. */
+export function watch(asset) {
+  for (const end of watchEnds) end();
+  state.watched = asset && asset !== state.asset ? { asset } : undefined;
+  watchEnds = state.watched ? followBook(state.watched, asset) : [];
 }
 
 function onTrades({ trades, busts = [] }, isSnapshot) {
@@ -50,16 +66,16 @@ function onTrades({ trades, busts = [] }, isSnapshot) {
 
 export function select(asset) {
   if (asset === state.asset) return;
+  if (asset?.assetID === state.watched?.asset.assetID) watch(undefined);
   for (const end of ends) end();
   ends = [];
   set({ asset, book: undefined, trades: [], auction: {}, protection: undefined, nextPhase: undefined, marks: {} });
   if (!asset) return;
   preferences.set("ticker", asset.ticker);
   ends = [
-    subscribe({ channel: "book", asset }, onBook),
+    ...followBook(state, asset),
     subscribe({ channel: "trades", asset }, onTrades),
     subscribe({ channel: "auction", asset }, (auction) => set({ auction })),
-    subscribe({ channel: "protection", asset }, ({ protection, nextPhase }) => set({ protection, nextPhase })),
   ];
   if (isDerivative(asset)) ends.push(subscribe({ channel: "marks", asset }, (marks) => set({ marks })));
 }

@@ -1,6 +1,6 @@
 // What the messages say about reports of orders. A bracket is reported as one thing, in the messages of its entry.
 
-import { describe, ending, isLeg, isOpen, legsText, ticketID } from "../base/order.js";
+import { describe, ending, isCutShort, isLeg, isOpen, legsText, ticketID } from "../base/order.js";
 import { feeText, grouped, words } from "../base/words.js";
 import { isPosted, KEPT_MESSAGES, post } from "./messages.js";
 
@@ -8,6 +8,7 @@ import { isPosted, KEPT_MESSAGES, post } from "./messages.js";
 const ROUTINE = ["REPEGGED", "TRAILED", "REFRESHED"];
 // A leg only follows its entry in these.
 const WITH_THE_ENTRY = ["ACCEPTED", "ENTRY_FILLED", "ACTIVATED"];
+const TONES = { REJECTED: "sell", FILLED: "buy", TRIGGERED: "warn" };
 
 function eventText(event, { standing, openQty, stopPrice, limit, trailOffset }) {
   if (event === "PRICE_BAND")
@@ -41,7 +42,8 @@ function tell({ order, event, fill, seq = order.seq, time = order.time, past }, 
     isOpen(order) ? !fill && eventText(event, order) : ending(order),
     bracketText(event, order, legs),
   ];
-  const tone = fill ? "buy" : ({ REJECTED: "sell", FILLED: "buy", TRIGGERED: "warn" }[order.status] ?? "");
+  const isPartial = isCutShort(order) && order.averagePrice;
+  const tone = fill ? "buy" : isPartial ? "warn" : (TONES[order.status] ?? "");
   post({
     key,
     shard: order.shard,

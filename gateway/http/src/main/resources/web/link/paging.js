@@ -18,7 +18,7 @@ export class PagedList {
   missingShards;
   isLoading = false;
   isShown = () => false;
-  #filter = {};
+  query = {};
   #isOutdated = true;
   #asked;
 
@@ -32,18 +32,18 @@ export class PagedList {
   }
 
   #pathOf(cursor, more) {
-    const query = Object.entries({ ...this.#filter, ...more, [this.isRanking ? "after" : "before"]: cursor });
+    const query = Object.entries({ ...this.query, ...more, [this.isRanking ? "after" : "before"]: cursor });
     return `${this.path}?${new URLSearchParams(query.filter(([, value]) => value))}`;
   }
 
   /** All pages as one `csv`, oldest row first, and `keptFrom` if the gateway lacks earlier rows. It throws rather than omit a page. */
   async readCsv() {
-    const filter = this.#filter;
+    const filter = this.query;
     const pages = [];
     let next, heading, keptFrom;
     do {
       const { csv, headers } = await request("GET", this.#pathOf(next, { limit: CSV_ROWS, format: "csv" }));
-      if (filter !== this.#filter) throw new Error("The filter or the user has changed.");
+      if (filter !== this.query) throw new Error("The filter or the user has changed.");
       heading = csv.slice(0, csv.indexOf("\n") + 1);
       pages.push(csv.slice(heading.length));
       next = headers.get("Tally-Next");
@@ -94,7 +94,7 @@ export class PagedList {
 
   /** Takes parameters of the query as texts. An empty one selects all. */
   filter(wanted) {
-    this.#filter = wanted;
+    this.query = wanted;
     this.#turnTo([]);
   }
 
@@ -104,7 +104,14 @@ export class PagedList {
   }
 }
 
-export const statement = new PagedList({ path: "/statement", key: "entries", part: "statement" });
+class Statement extends PagedList {
+  /** Whether each entry's cash follows from the entry before. A filter may leave out changes between two. */
+  hasEveryChange() {
+    return this.query.holds !== "false" && !this.query.asset;
+  }
+}
+
+export const statement = new Statement({ path: "/statement", key: "entries", part: "statement" });
 
 export const orderHistory = new PagedList({ path: "/orders/ended", key: "orders", part: "history" });
 export const customers = new PagedList({

@@ -1,6 +1,6 @@
 // Requests that change something. Each has an id, so it has one effect however often and wherever it is sent.
 
-import { describe, ending, isAlert, LEG_ENDINGS } from "../base/order.js";
+import { describe, endReason, isAlert, LEG_ENDINGS } from "../base/order.js";
 import { onShard, shortId } from "../base/shards.js";
 import { follow, state } from "../base/state.js";
 import { thisTab } from "../base/storage.js";
@@ -11,9 +11,10 @@ import { post } from "./messages.js";
 // Later than this, the market is no longer the one that the trader saw.
 const REPEAT_FOR_MS = 15_000;
 const REPEAT_EVERY_MS = 500;
-const NOT_PLACED = "Not placed so far, and too old to send again. Only a stalled gateway could still deliver it";
+const NOT_SEEN =
+  "Not placed so far, and the page will not send it again. If a stalled gateway still has it, it may yet arrive";
 
-/** Orders whose outcome is not known yet, by client id. They outlast a reload. */
+/** Orders whose outcome is not known yet, by client id. They outlast a reload, but not a logout. */
 const unsettled = thisTab.get("unsettled", {});
 
 function newId() {
@@ -36,6 +37,7 @@ function forget(call) {
   thisTab.set("unsettled", unsettled);
 }
 
+/** Resolves with the order, or with undefined if the exchange does not have it. */
 async function lookUp(call) {
   try {
     return await read(onShard(`/orders/by-client-id/${call.id}`, call.shard), () => isMine(call));
@@ -45,35 +47,45 @@ async function lookUp(call) {
   }
 }
 
+/** Whether an error only says that the user may not ask now. An earlier attempt may have had its effect. */
+const isAtTheDoor = ({ status, refusal }) => [401, 403].includes(status) && !refusal;
+
+/** Reports why an order is not known to be placed, and returns that as its outcome. */
+function fail(call, verdict, { message, refusal }, order) {
+  tell(call, `${verdict}: ${message}`, "sell", order);
+  forget(call);
+  return { failure: { verdict, message, refusal } };
+}
+
 async function settle(call) {
   tell(call, "No answer yet. The page is finding out what happened: do not send it again", "warn");
   while (isMine(call)) {
     try {
       const order = (await lookUp(call)) ?? (mayRepeat(call) && (await request("POST", call.path, call.body)));
-      if (!isMine(call)) return;
-      const failure = order ? order.status === "REJECTED" && ending(order) : NOT_PLACED;
-      if (failure) tell(call, failure, "sell", order || undefined);
-      else tell(call, `Confirmed: the exchange has it as order ${shortId(order.orderID)}`, "", order);
+      if (!isMine(call)) break;
+      if (!order) return fail(call, "Outcome unknown", { message: NOT_SEEN });
+      if (order.status === "REJECTED") return fail(call, "Rejected", { message: endReason(order) }, order);
+      tell(call, `Confirmed: the exchange has it as order ${shortId(order.orderID)}`, "", order);
       forget(call);
-      return failure ? new Error(failure) : undefined;
+      return { order };
     } catch (error) {
-      // A session that ended says nothing about the order. The next log-in continues from here.
-      if ((!error.temporary || error.refusal) && error.status !== 401) {
-        tell(call, `Rejected: ${error.message}`, "sell");
-        forget(call);
-        return error;
-      }
+      if (isAtTheDoor(error)) return fail(call, "Outcome unknown", error);
+      if (!error.temporary || error.refusal) return fail(call, "Rejected", error);
     }
     await pause(REPEAT_EVERY_MS);
   }
+  return { failure: { verdict: "Outcome unknown", message: "The session has ended." } };
 }
 
 /**
- * Resolves when the outcome is known, with the error of a rejection. The reports on the socket announce an order that
- * was accepted.
+ * Resolves with the `order` as its transaction left it, or with a `failure` as `{verdict, message, refusal}`. The
+ * reports on the socket announce an order that was accepted.
  */
 export async function place(asset, order) {
-  if (isAlert(order)) return setAlert(asset, order).then(() => undefined);
+  if (isAlert(order)) {
+    const message = await failureOf((onRefused) => setAlert(asset, order, onRefused));
+    return { failure: message && { verdict: "Not confirmed", message } };
+  }
   const call = newCall(`${assetPath(asset)}/orders/makeOrder`, describe(order, asset.ticker));
   call.shard = asset.shard;
   call.body = { ...order, clientOrderID: call.id };
@@ -82,17 +94,27 @@ export async function place(asset, order) {
   }
   unsettled[call.id] = call;
   thisTab.set("unsettled", unsettled);
-  let refusal;
   try {
-    await request("POST", call.path, call.body);
+    const placed = await request("POST", call.path, call.body);
+    forget(call);
+    return { order: placed };
   } catch (error) {
-    if (error.unknown) return settle(call);
-    refusal = error;
     const { assetID, ticker } = asset;
-    tell(call, `Rejected: ${error.message}`, "sell", { ...order, assetID, ticker, reason: error.code });
+    return error.unknown
+      ? settle(call)
+      : fail(call, "Rejected", error, { ...order, assetID, ticker, reason: error.code });
   }
-  forget(call);
-  return refusal;
+}
+
+export const failureText = (failure) => failure && `${failure.verdict}: ${failure.message}`;
+
+/** Calls `send` with an `onRefused` for its command. Resolves with the text of a failure, if there is one. */
+export async function failureOf(send) {
+  let failure = "The outcome is unknown. Check it before you send it again.";
+  const answer = await send((text) => {
+    failure = text;
+  });
+  return answer ? undefined : failure;
 }
 
 /**
@@ -112,6 +134,7 @@ export async function command(path, body, subject, { order, onRefused } = {}) {
       }
     } catch (error) {
       if (error.code === "SHARD_MISSED") return tell(call, `Only partly ${error.message}`, "sell", order);
+      if (isUnknown && isAtTheDoor(error)) return tell(call, `Outcome unknown: ${error.message}`, "sell", order);
       // A limit of the exchange has used up the request's id, so a repetition would get the same response.
       if (!error.temporary || error.refusal) {
         if (!isUnknown) onRefused?.(`Rejected: ${error.message}`);
@@ -133,12 +156,13 @@ function change(verb, order, body, onRefused) {
   return command(path, body, `${verb} order ${shortId(order.orderID)}`, { order, onRefused });
 }
 
-function setAlert(asset, alert) {
+function setAlert(asset, alert, onRefused) {
   const { triggerPrice, direction, note, account } = alert;
   return command(
     `${assetPath(asset)}/alerts/makeAlert`,
     { triggerPrice, direction, note, account },
     describe(alert, asset.ticker),
+    { onRefused },
   );
 }
 
@@ -157,4 +181,8 @@ export const reduce = (order, qty) => change("Reduce", order, { qty });
 
 export const cancelAll = (asset) => command(`${asset ? assetPath(asset) : ""}/orders/cancelAll`, {}, "Cancel all");
 
+follow(["session"], () => {
+  const { user } = state.session;
+  for (const call of Object.values(unsettled)) if (!user || !call.owner.endsWith(` ${user.participant}`)) forget(call);
+});
 follow(["owner"], () => Object.values(unsettled).filter(isMine).forEach(settle));

@@ -1,29 +1,20 @@
 // What a trader should know before an order goes out. The exchange has the last word.
-// An error stops the order, a warning needs a confirmation, a note only informs.
 
-import { abs, add, compare, multiply, percentFrom, sign } from "../base/decimal.js";
-import { isDerivative, marginedIn, sizeText } from "../base/money.js";
-import { legName, mayReduceOnly } from "../base/order.js";
-import { hasControls, hasMarketCollar, hasSafeguards, isCall, ordersOf, state } from "../base/state.js";
+import { abs, add, compare, divide, multiply, percentFrom, sign } from "../base/decimal.js";
+import { accountOf, isDerivative, marginedIn, sizeText } from "../base/money.js";
+import { becomesMarket, describe, legName, mayReduceOnly } from "../base/order.js";
+import { hasControls, hasMarketCollar, hasSafeguards, isCall, marketOf, ordersOf, state } from "../base/state.js";
 import { grouped, words } from "../base/words.js";
+import { error, note, warning } from "../view/findings.js";
+import { isBuy, meetsBook, oppositeLevels, reaches, sweep } from "./sweep.js";
 
 const FAR_PERCENT = "5";
 const UNLESS_REPLACED = ", unless an operator has replaced that price.";
 
-export const error = (text) => ({ level: "error", text });
-const warning = (text) => ({ level: "warning", text });
 const immediate = (text) => ({ ...warning(text), isImmediate: true });
-const note = (text) => ({ level: "note", text });
-
-const isBuy = (order) => order.side === "BUY";
-
-const accountOf = (order) => order.account ?? state.session.user?.accounts[0]?.accountID;
-
-/** Whether the first price is at or above the second for a buy, at or below it for a sell. */
-const reaches = (order, a, b) => Boolean(a && b) && compare(a, b) * (isBuy(order) ? 1 : -1) >= 0;
 
 /** The edge of the "Band" or the "Collar" on the order's losing side. */
-const edgeOf = (order, kind) => state.protection?.[`${isBuy(order) ? "upper" : "lower"}${kind}`];
+const edgeOf = (order, asset, kind) => marketOf(asset).protection?.[`${isBuy(order) ? "upper" : "lower"}${kind}`];
 
 function distance(price, asset) {
   const reference = asset.last ?? asset.bid ?? asset.ask;
@@ -55,23 +46,27 @@ function* ofTerms(order) {
   if (Date.parse(order.expireTime) <= Date.parse(state.time)) yield error("That time has passed at the exchange.");
 }
 
-/** How much the displayed book offers to the order, and down to which price. */
-function sweep(order, levels) {
-  const limit = order.type === "MARKET_TO_LIMIT" ? levels[0]?.[0] : (order.limit ?? order.worstPrice);
-  let offered = "0";
-  let worst;
-  for (const [price, quantity] of levels) {
-    if (compare(offered, order.qty) >= 0 || (limit && !reaches(order, limit, price))) break;
-    offered = add(offered, quantity);
-    worst = price;
-  }
-  return { offered, worst };
+/** An order that trades later, and without a limit, has no price that the page could show. */
+function* ofUnknownPrice(order, asset) {
+  if (!becomesMarket(order) || order.worstPrice || meetsBook(order, asset)) return;
+  const price = order.type === "MARKET" ? "the auction's price" : "the book's prices after its trigger";
+  yield note(`It has no limit, and takes ${price}.`);
+}
+
+function whyNoPrice(order, asset) {
+  const levels = oppositeLevels(order, asset);
+  if (!levels) return "The book is still loading.";
+  if (levels.length > 0) return "The market has changed, and the order has no price yet. Send it again.";
+  return `The book has no ${isBuy(order) ? "asks" : "bids"}, so the order has no price.`;
 }
 
 function* ofMatching(order, asset) {
-  if (asset !== state.asset || !state.book || asset.phase !== "CONTINUOUS") return;
-  if (!["LIMIT", "MARKET", "MARKET_TO_LIMIT"].includes(order.type) || order.timeInForce.startsWith("AT_")) return;
-  const { offered, worst } = sweep(order, isBuy(order) ? state.book.asks : state.book.bids);
+  if (!meetsBook(order, asset)) return;
+  if (!order.limit && !order.worstPrice) {
+    yield error(whyNoPrice(order, asset));
+    return;
+  }
+  const { offered, best, worst, cost } = sweep(order, asset);
   const isShort = compare(offered, order.qty) < 0;
   if (order.type === "MARKET" && isShort) yield warning(`The book shows only ${grouped(offered)} for this order.`);
   if (!worst) return;
@@ -79,12 +74,12 @@ function* ofMatching(order, asset) {
     yield error("A post-only order at this price would trade.");
     return;
   }
-  const band = edgeOf(order, "Band");
-  const collar = order.type === "MARKET" && hasMarketCollar() && edgeOf(order, "Collar");
+  const band = edgeOf(order, asset, "Band");
+  const collar = order.type === "MARKET" && hasMarketCollar() && edgeOf(order, asset, "Collar");
   const [limiter, edge] = collar && !reaches(order, collar, band) ? ["collar", collar] : ["band", band];
   const passesBand = edge && !reaches(order, edge, worst);
   if (passesBand) {
-    const startsAuction = state.protection.auctionSeconds && order.timeInForce !== "FOK" && !order.minQty;
+    const startsAuction = marketOf(asset).protection.auctionSeconds && order.timeInForce !== "FOK" && !order.minQty;
     yield warning(
       `It would breach the ${limiter} at ${edge}, and ${startsAuction ? "start a volatility auction" : "be cancelled there"}.`,
     );
@@ -93,7 +88,9 @@ function* ofMatching(order, asset) {
   if (far) yield warning(`It would trade as far as ${worst}, ${far}.`);
   const meets = (own) => own.standing === "ACTIVE" && isBuy(own) !== isBuy(order) && reaches(order, worst, own.limit);
   if (ordersOf(asset).some(meets)) yield warning("It may match your own order. Self-trade prevention then decides.");
-  if (!passesBand) yield note(`${isShort ? grouped(offered) : "All"} can trade immediately, at ${worst} or better.`);
+  if (passesBand) return;
+  const average = best === worst ? "" : ` The average price is ${divide(cost, offered, asset.priceDecimals + 2)}.`;
+  yield note(`${isShort ? grouped(offered) : "All"} can trade immediately, at ${worst} or better.${average}`);
 }
 
 function* ofPrices(order, asset) {
@@ -123,8 +120,8 @@ function* ofLinks(order, asset) {
   const { takeProfit, stopLoss } = order;
   if (!takeProfit && !stopLoss) yield error("A bracket needs a take-profit or a stop-loss.");
   else if (!hasControls() && !(takeProfit && stopLoss)) yield error("This exchange needs both legs of a bracket.");
-  const entry = order.limit ?? order.stopPrice ?? asset.last;
-  const finding = order.limit && order.contingencyType ? error : warning;
+  const entry = order.limit ?? order.worstPrice ?? order.stopPrice ?? asset.last;
+  const finding = (order.limit ?? order.worstPrice) && order.contingencyType ? error : warning;
   if (reaches(order, entry, takeProfit?.limit)) yield finding(`The take-profit makes no profit from ${entry}.`);
   if (reaches(order, stopLoss?.stopPrice, entry)) yield finding(`The stop-loss triggers with a fill at ${entry}.`);
 }
@@ -144,10 +141,8 @@ function* ofLegs(order, asset) {
 }
 
 function* ofCollar(order, asset) {
-  const edge = asset === state.asset && edgeOf(order, "Collar");
-  const takesBest = order.type === "MARKET_TO_LIMIT" && hasMarketCollar();
-  const limit = takesBest ? asset[isBuy(order) ? "ask" : "bid"] : order.type === "LIMIT" && order.limit;
-  if (!limit || !edge || reaches(order, edge, limit)) return;
+  const edge = edgeOf(order, asset, "Collar");
+  if (order.type !== "LIMIT" || !edge || reaches(order, edge, order.limit)) return;
   yield error(`The collar allows a ${isBuy(order) ? "buy up" : "sell down"} to ${edge}.`);
 }
 
@@ -167,7 +162,8 @@ function* ofBlocks(order, { shard }) {
 export function check(order, asset) {
   const blocks = [...ofBlocks(order, asset)];
   if (blocks.length > 0) return blocks;
-  return [ofPhase, ofTerms, ofCollar, ofPrices, ofMatching, ofLinks, ofLegs].flatMap((rule) => [...rule(order, asset)]);
+  const rules = [ofPhase, ofTerms, ofCollar, ofPrices, ofMatching, ofUnknownPrice, ofLinks, ofLegs];
+  return rules.flatMap((rule) => [...rule(order, asset)]);
 }
 
 /** Warnings about new prices of an open order. A slip of the hand must not trade unasked. */
@@ -182,5 +178,12 @@ export function checkMove(order, prices, asset) {
   const canTrade = order.standing === "ACTIVE" && order.type !== "PEGGED" && asset.phase === "CONTINUOUS";
   if (canTrade && reaches(order, prices.limit, best))
     found.push(immediate(`At ${prices.limit} it would trade immediately.`));
+  if (prices.stopPrice) found.push(...ofUnknownPrice(order, asset));
   return found;
+}
+
+/** Warns of the linked order that ends with this one. */
+export function checkEnd({ ocoOrderID }) {
+  const other = state.orders.get(ocoOrderID);
+  return other ? [warning(`Its linked order ends with it. ${describe(other)}`)] : [];
 }

@@ -6,12 +6,12 @@ import { averageText, closingSide, profitText, sizeText } from "../base/money.js
 import { legName, waitingPrice } from "../base/order.js";
 import { ordersOf, state } from "../base/state.js";
 import { grouped, words } from "../base/words.js";
-import { cancel, place, replace } from "../link/requests.js";
+import { cancel, failureOf, failureText, place, replace } from "../link/requests.js";
 import { ask } from "../view/ask.js";
 import { checkMove } from "./checks.js";
-import { closingOrder, outdatedFault, partFault } from "./close.js";
+import { closingOrder, latest, outdatedFault, partFault } from "./close.js";
 import { TRIGGERS } from "./fields.js";
-import { createInput, faultOf } from "./input.js";
+import { createInput, faultOf, textOf } from "./input.js";
 
 export const TAKE_PROFIT = { name: "profit", types: ["LIMIT"], field: "limit" };
 export const STOP_LOSS = { name: "loss", types: ["STOP", "STOP_LIMIT", "TRAILING_STOP"], field: "stopPrice" };
@@ -47,7 +47,7 @@ export function exitText(position, kind) {
 /** The fields of one exit. Without a `live` order, they make a new one. */
 class ExitFields {
   constructor(position, kind, live, index) {
-    Object.assign(this, { position, kind, live, asset: state.assets.get(position.assetID) });
+    Object.assign(this, { opened: position, kind, live, asset: state.assets.get(position.assetID) });
     this.type = live?.type ?? kind.types[0];
     const id = `exit-${kind.name}${index || ""}`;
     [this.price, this.qty, this.trigger] = [
@@ -77,8 +77,12 @@ class ExitFields {
     );
   }
 
+  get position() {
+    return latest(this.opened);
+  }
+
   get priceText() {
-    return this.price.control.value.trim();
+    return textOf(this.price);
   }
 
   /** What the form does not show stays as it is. The limit of a stop keeps its distance. */
@@ -93,7 +97,7 @@ class ExitFields {
       limit,
       stopPrice,
     } = this.live ?? {};
-    return closingOrder(this.position, this.qty.control.value.trim(), {
+    return closingOrder(this.position, textOf(this.qty), {
       ...{ type: this.type, timeInForce, expireTime, trailOffset, trailUnit, postOnly, displayQty },
       limit: this.type === "STOP_LIMIT" ? add(limit, subtract(this.priceText, stopPrice)) : undefined,
       onMark: this.trigger.control.value ? true : undefined,
@@ -102,7 +106,7 @@ class ExitFields {
   }
 
   get isResized() {
-    return compare(this.qty.control.value.trim(), this.live.openQty) !== 0;
+    return compare(textOf(this.qty), this.live.openQty) !== 0;
   }
 
   get isMoved() {
@@ -145,30 +149,19 @@ class ExitFields {
     this.note.className = isTooLate ? "warn" : "muted";
     if (isTooLate) setText(this.note, `Liquidation at ${liquidationPrice} comes first.`);
     else if (isValid)
-      setText(
-        this.note,
-        `Profit before fees: ${profitText(this.position, this.qty.control.value.trim(), this.priceText)}`,
-      );
+      setText(this.note, `Profit before fees: ${profitText(this.position, textOf(this.qty), this.priceText)}`);
     else setText(this.note, this.live && !this.priceText ? "It will be cancelled." : "");
   }
 
   /** Resolves with the text of a failure. */
   async send(isEnding) {
     if (!this.priceText) return undefined;
-    if (!this.live || isEnding) return (await place(this.asset, this.order))?.message;
+    if (!this.live || isEnding) return failureText((await place(this.asset, this.order)).failure);
     if (!this.isMoved && !this.isResized) return undefined;
     const { limit, stopPrice, qty } = this.order;
     const fields = { limit, stopPrice, qty: this.isResized ? add(qty, this.live.filledQty) : undefined };
     return failureOf((onRefused) => replace(this.live, fields, onRefused));
   }
-}
-
-async function failureOf(request) {
-  let failure = "The outcome is unknown. Check your open orders.";
-  const answer = await request((text) => {
-    failure = text;
-  });
-  return answer ? undefined : failure;
 }
 
 /**
@@ -195,22 +188,26 @@ export function askExits(position) {
     return (orders.length > 0 ? orders : [undefined]).map((live, index) => new ExitFields(position, kind, live, index));
   });
   const isUnfinished = ({ live }) => state.orders.has(live?.bracketOrderID);
-  const hint = [
-    `Average price ${averageText(position)}, mark price ${position.mark}.`,
-    "These orders are reduce-only: they shrink and end with the position, but do not grow with it.",
-    exits.some(isUnfinished)
-      ? "A bracket's entry is still open. Change only prices, or its later fills are unprotected."
-      : "",
-  ];
+  const hint = element("p", { className: "muted" });
+  const hintText = () =>
+    [
+      `Average price ${averageText(latest(position))}, mark price ${latest(position).mark}.`,
+      "These orders are reduce-only: they shrink and end with the position, but do not grow with it.",
+      "A stop without a limit takes the book's prices after its trigger, which may be worse.",
+      exits.some(isUnfinished)
+        ? "A bracket's entry is still open. Change only prices, or its later fills are unprotected."
+        : "",
+    ].join(" ");
   ask({
-    title: `Take-profit and stop-loss: ${sizeText(position)} ${position.ticker}`,
-    body: [...exits.map(({ node }) => node), element("p", { className: "muted" }, hint.join(" "))],
+    titleOf: () => `Take-profit and stop-loss: ${sizeText(latest(position))} ${position.ticker}`,
+    body: [...exits.map(({ node }) => node), hint],
     yes: "Save",
-    onInput() {
+    refresh() {
+      setText(hint, hintText());
       for (const exit of exits) exit.showNote();
     },
     faultOf: () =>
-      outdatedFault(position) ??
+      outdatedFault(position, exits[0].asset) ??
       exits.map((exit) => exit.fault()).find(Boolean) ??
       exits.reduce((warning, exit) => warning ?? exit.warnOnce(), undefined),
     send: () => save(exits),

@@ -8,8 +8,8 @@ import { readTime, words } from "../base/words.js";
 
 export const TYPES = {
   LIMIT: "Trades at your price or better. The rest waits in the book.",
-  MARKET: "Trades immediately at the best prices. The rest is cancelled.",
-  MARKET_TO_LIMIT: "Takes the best opposite price as its limit.",
+  MARKET: "Trades immediately, at no worse a price than the button shows. The rest is cancelled.",
+  MARKET_TO_LIMIT: "Takes the best opposite price as its limit, as the button shows it.",
   STOP: "Becomes a market order when a trade reaches the stop price.",
   STOP_LIMIT: "Becomes a limit order when a trade reaches the stop price.",
   TRAILING_STOP: "A stop that follows the best trade price at a distance.",

@@ -9,7 +9,23 @@ const sizeOf = (kind, asset) => ({ price: asset.tickSize, quantity: asset.lotSiz
 
 const mustBePositive = (kind, asset) => kind === "quantity" || (kind === "price" && asset.kind !== "SPREAD");
 
-const noNumber = (label, text) => `${label}: "${text}" is not a number. Use digits and a point.`;
+const NUMBERS = ["price", "quantity", "amount", "rate"];
+const GROUPED = /^[+-]?[1-9]\d{0,2}(,\d{3})+(\.\d*)?$/;
+/** The comma of "1,950" separates decimals in some countries, and thousands in others. */
+const AMBIGUOUS = /^[+-]?[1-9]\d{0,2},\d{3}$/;
+
+/** The text of a field. A number comes with a decimal point and without grouping, unless it can be read in two ways. */
+export function textOf({ kind, control }) {
+  const text = control.value.trim();
+  if (!NUMBERS.includes(kind) || AMBIGUOUS.test(text)) return text;
+  const number = GROUPED.test(text) ? text.replaceAll(",", "") : text.replace(",", ".");
+  return isDecimal(number) ? number : text;
+}
+
+function noNumber(label, text) {
+  if (!AMBIGUOUS.test(text)) return `${label}: "${text}" is not a number. Use digits and a point.`;
+  return `${label}: "${text}" can be read in two ways. Write ${text.replace(",", "")} or ${text.replace(",", ".")}.`;
+}
 
 /** The value so many steps away, but no lower than the instrument allows. */
 export function stepped(kind, text, steps, asset) {
@@ -55,8 +71,9 @@ function steppers({ kind, label }, control, assetOf) {
     const asset = assetOf();
     if (!asset) return;
     const start = (kind === "price" && (asset.last ?? asset.bid ?? asset.ask)) || "0";
-    const text = control.value.trim();
-    control.value = stepped(kind, isDecimal(text) ? text : start, steps, asset);
+    const text = textOf({ kind, control }) || start;
+    if (!isDecimal(text)) return;
+    control.value = stepped(kind, text, steps, asset);
     control.dispatchEvent(new Event("input", { bubbles: true }));
   };
   control.inputMode = "decimal";

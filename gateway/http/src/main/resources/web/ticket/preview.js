@@ -1,129 +1,129 @@
-// What an order in a cleared instrument would cost. The gateway computes it with the exchange's arithmetic.
+// What an order would do, for the ticket and for dialogs: findings, and in a cleared instrument the money, which the
+// gateway computes with the exchange's arithmetic.
 
 import { sign } from "../base/decimal.js";
-import { byId, figures, setText } from "../base/dom.js";
-import { availableOf, balanceKey, isDerivative, ownAccounts, percentOfPpm, sizeText } from "../base/money.js";
-import { changed, follow, may, state } from "../base/state.js";
-import { leverageText, money, percentText, spanText, toneOfNumber, toneOfRatio } from "../base/words.js";
+import { element, setText } from "../base/dom.js";
+import { accountOf, availableOf, isDerivative, sizeText } from "../base/money.js";
+import { changed, follow, may } from "../base/state.js";
+import { leverageText, money, toneOfNumber } from "../base/words.js";
 import { presentOwner } from "../link/account.js";
 import { assetPath, pause, request } from "../link/http.js";
-
-const showRiskFigures = figures("risk", ["Equity", "Leverage", "Margin ratio"]);
+import { createFindings } from "../view/findings.js";
 
 const TYPING_MS = 120;
 const REFRESH_MS = 1000;
 
-/** The request that the ticket makes now, and the last one that got a response. */
-let wanted;
-let answered;
-let isLoading = false;
-let isOutdated = false;
-
-function requestFor(order) {
-  const path = `${assetPath(state.asset)}/orders/preview`;
+function requestFor(asset, order) {
+  const path = `${assetPath(asset)}/orders/preview`;
   return { path, order, key: JSON.stringify([presentOwner(), path, order]) };
 }
 
-const fetchPreview = ({ path, order }) =>
-  request("POST", path, order).catch((error) => {
-    isOutdated ||= error.temporary;
-    return { error: { message: `No preview. ${error.message}` } };
-  });
-
-/** What the gateway last said about exactly this order. */
-export const knownPreview = (order) => (answered?.key === requestFor(order).key ? answered.preview : {});
-export const freshPreview = (order) => fetchPreview(requestFor(order));
-
-async function load() {
-  if (isLoading || !wanted || (answered?.key === wanted.key && !isOutdated)) return;
-  isLoading = true;
-  await pause(TYPING_MS);
-  const asked = wanted;
-  isOutdated = false;
-  if (asked) answered = { key: asked.key, preview: await fetchPreview(asked) };
-  isLoading = false;
-  changed("preview");
+/** Shows rows of `[title, text, tone]`, and hides a list that has none. */
+function showRows(list, rows) {
+  list.hidden = rows.length === 0;
+  if (list.children.length !== 2 * rows.length)
+    list.replaceChildren(...rows.flatMap(() => [element("dt"), element("dd")]));
+  for (const [i, [title, text, tone = ""]] of rows.entries()) {
+    setText(list.children[2 * i], title);
+    setText(list.children[2 * i + 1], text ?? "–");
+    list.children[2 * i + 1].className = tone;
+  }
 }
 
-const settlementText = ({ liquidationFeePpm, fundingPeriodMs, fundingIntervalMs, basisPpm }) =>
-  [
-    liquidationFeePpm !== undefined && ` Liquidation fee ${percentOfPpm(liquidationFeePpm)}.`,
-    fundingPeriodMs && ` Funding period ${spanText(fundingPeriodMs)}.`,
-    fundingIntervalMs && ` Funding is paid every ${spanText(fundingIntervalMs)}.`,
-    basisPpm && ` Basis ${percentOfPpm(basisPpm)}.`,
-  ]
-    .filter(Boolean)
-    .join("");
-
-function termsText({ makerFeePpm, takerFeePpm, tiers = [], currency, ...terms }) {
-  const fees = `Fees: maker ${percentOfPpm(makerFeePpm)}, taker ${percentOfPpm(takerFeePpm)}.`;
-  const [first, second] = tiers;
-  if (!first) return fees;
-  const more = second ? `, up to a value of ${money(second.fromValue, currency)}` : "";
-  return `${fees} Margin: initial ${percentOfPpm(first.initialPpm)}, maintenance ${percentOfPpm(first.maintenancePpm)}${more}.${settlementText(terms)}`;
+function moneyRows(asset, values, answer) {
+  const { currency, baseCurrency } = asset.clearing;
+  const funds = values.side === "SELL" && baseCurrency ? baseCurrency : currency;
+  const accountID = accountOf(values);
+  const isEstimate = answer.price && !values.limit && values.type !== "MARKET";
+  const after = answer.availableAfter;
+  const trades = [
+    [isEstimate ? `Value at ${answer.price}` : "Value", money(answer.value, currency)],
+    ["Taker fee", money(answer.fee, currency)],
+  ];
+  // The other figures are those of a resting order, but this one only frees margin.
+  if (values.reduceOnly && values.type === "MARKET") return trades;
+  return [
+    ...trades,
+    [isDerivative(asset) ? "Added margin" : "Hold", money(answer.margin ?? answer.hold, funds)],
+    ["Available", money(accountID && (answer.available ?? availableOf(accountID, funds, asset.shard)), funds)],
+    [
+      answer.deferred ? "After its trigger" : "Available after",
+      money(after, funds),
+      toneOfNumber(after) === "sell" ? "sell" : "",
+    ],
+  ];
 }
 
-function showRisk(accountID) {
-  const {
-    clearing: { currency },
-    shard,
-  } = state.asset;
-  const { equity = "0", leverage, marginRatio } = state.balances.get(balanceKey({ accountID, currency, shard })) ?? {};
-  showRiskFigures(money(equity, currency), leverageText(leverage), percentText(marginRatio));
-  byId("risk").lastChild.className = toneOfRatio(marginRatio);
-}
-
-function showOutcome({ after, price }) {
+function positionRows(asset, { after, price }) {
   const { qty, mark, leverage, liquidationPrice = "none" } = after ?? {};
-  setText(byId("outcome-qty"), !qty ? "–" : sign(qty) === 0 ? "none" : sizeText(after));
-  setText(
-    byId("outcome-leverage-title"),
-    mark && mark === price && mark !== state.marks.mark ? `Leverage at ${mark}` : "Leverage",
-  );
-  setText(byId("outcome-leverage"), leverageText(leverage) ?? "–");
-  setText(byId("outcome-liquidation"), after ? liquidationPrice : "–");
-  setText(byId("send-outcome"), leverage && `Leverage ${leverageText(leverage)}, liquidation ${liquidationPrice}`);
+  return [
+    ["Position after", qty && (sign(qty) === 0 ? "none" : sizeText(after))],
+    [mark && mark === price && mark !== asset.mark ? `Leverage at ${mark}` : "Leverage", leverageText(leverage)],
+    ["Liquidation price", after && liquidationPrice, "warn"],
+  ];
 }
 
-function showFigures({ account, side }, order, preview) {
-  const { clearing } = state.asset;
-  const funds = side === "SELL" && clearing.baseCurrency ? clearing.baseCurrency : clearing.currency;
-  const accountID = account ? Number(account) : ownAccounts()[0]?.accountID;
-  showRisk(accountID);
-  const isEstimate = preview.price && !order.limit && !order.worstPrice;
-  setText(byId("preview-value-title"), isEstimate ? `Value at ${preview.price}` : "Value");
-  setText(byId("preview-value"), money(preview.value, clearing.currency));
-  setText(byId("preview-fee"), money(preview.fee, clearing.currency));
-  setText(byId("preview-needs-title"), isDerivative(state.asset) ? "Added margin" : "Hold");
-  setText(byId("preview-needs"), money(preview.margin ?? preview.hold, funds));
-  setText(
-    byId("preview-available"),
-    money(accountID && (preview.available ?? availableOf(accountID, funds, state.asset.shard)), funds),
-  );
-  setText(byId("preview-after-title"), preview.deferred ? "After its trigger" : "Available after");
-  setText(byId("preview-after"), money(preview.availableAfter, funds));
-  byId("preview-after").classList.toggle("sell", toneOfNumber(preview.availableAfter) === "sell");
-}
+export class OrderPreview {
+  /** The request for the order that is shown, and the last one that got a response. */
+  #wanted;
+  #answered;
+  #isLoading = false;
+  #isOutdated = false;
+  #findings = createFindings();
 
-/** The `order` is undefined while the ticket makes none. Figures of an earlier order are never shown. */
-export function showPreview(values, order) {
-  const clearing = values.type !== "ALERT" && state.asset?.clearing;
-  wanted = clearing && order && may("trade") && requestFor(order);
-  const preview = wanted ? knownPreview(order) : {};
-  byId("outcome").hidden = !clearing || !isDerivative(state.asset);
-  byId("risk").hidden = byId("outcome").hidden || ownAccounts().length === 0;
-  showOutcome(preview);
-  byId("preview").hidden = !clearing;
-  byId("clearing-terms").hidden = !clearing;
-  byId("preview-error").hidden = !preview.error || !byId("refusal").hidden;
-  setText(byId("preview-error"), preview.error?.message);
-  if (!clearing) return;
-  setText(byId("clearing-terms"), termsText(state.marks.clearing ?? clearing));
-  showFigures(values, order, preview);
-  if (answered?.key !== wanted?.key) load();
-}
+  /** Its elements are the lists of `figures` and the `remarks`. Their ids begin with the prefix. */
+  constructor(prefix) {
+    this.figures = ["preview", "outcome"].map((id) => element("dl", { id: prefix + id, className: "preview" }));
+    this.error = element("p", { id: `${prefix}preview-error`, className: "sell preview-error", role: "status" });
+    this.#findings.node.id = `${prefix}checks`;
+    this.remarks = [this.error, this.#findings.node];
+    follow(["balances", "book", "marks", "orders"], () => {
+      this.#isOutdated = true;
+    });
+    setInterval(() => !document.hidden && this.figures[0].checkVisibility() && this.#load(), REFRESH_MS);
+  }
 
-follow(["balances", "book", "marks", "orders"], () => {
-  isOutdated = true;
-});
-setInterval(() => !document.hidden && byId("preview").checkVisibility() && load(), REFRESH_MS);
+  /** What the gateway last said about exactly this order. */
+  known(asset, order) {
+    return this.#answered?.key === requestFor(asset, order).key ? this.#answered.answer : {};
+  }
+
+  fresh(asset, order) {
+    return this.#fetch(requestFor(asset, order));
+  }
+
+  #fetch({ path, order }) {
+    return request("POST", path, order).catch((error) => {
+      this.#isOutdated ||= error.temporary;
+      return { error: { message: `No preview. ${error.message}` } };
+    });
+  }
+
+  async #load() {
+    if (this.#isLoading || !this.#wanted || (this.#answered?.key === this.#wanted.key && !this.#isOutdated)) return;
+    this.#isLoading = true;
+    await pause(TYPING_MS);
+    const asked = this.#wanted;
+    this.#isOutdated = false;
+    if (asked) this.#answered = { key: asked.key, answer: await this.#fetch(asked) };
+    this.#isLoading = false;
+    changed("preview");
+  }
+
+  /**
+   * The `values` have side, type, limit and account. The gateway is `asked` about an order, which is undefined while the
+   * form makes none. Figures of an earlier order are never shown. Returns the gateway's answer so far.
+   */
+  show(asset, { values, asked, findings }) {
+    const isCleared = values.type !== "ALERT" && asset?.clearing;
+    this.#wanted = isCleared && asked && may("trade") && requestFor(asset, asked);
+    const answer = this.#wanted ? this.known(asset, asked) : {};
+    showRows(this.figures[0], isCleared ? moneyRows(asset, values, answer) : []);
+    showRows(this.figures[1], isCleared && isDerivative(asset) ? positionRows(asset, answer) : []);
+    this.error.hidden = !answer.error;
+    setText(this.error, answer.error?.message);
+    this.#findings.show(findings);
+    if (this.#answered?.key !== this.#wanted?.key) this.#load();
+    return answer;
+  }
+}

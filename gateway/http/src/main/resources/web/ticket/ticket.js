@@ -1,22 +1,25 @@
 // The ticket: shows the fields that apply, checks them, and sends the order.
 
 import { compare, multiply, step } from "../base/decimal.js";
-import { byId, element, keyedList, offer, setText } from "../base/dom.js";
+import { byId, element, offer, setText } from "../base/dom.js";
 import { isDerivative } from "../base/money.js";
-import { describe, legsText } from "../base/order.js";
+import { describe, ending, isCutShort, legsText } from "../base/order.js";
 import { isAway } from "../base/shards.js";
 import { draw, follow, isRecorded, may, state } from "../base/state.js";
-import { grouped, refusalFigures, toneOfSide } from "../base/words.js";
+import { grouped, leverageText, refusalFigures, toneOfSide } from "../base/words.js";
 import { onOwnerLeaving } from "../link/account.js";
 import { problem } from "../link/messages.js";
 import { place } from "../link/requests.js";
 import { acceptWarnings } from "../view/ask.js";
+import { error, firstError, warning } from "../view/findings.js";
 import { showView } from "../view/layout.js";
 import { openLogin } from "../view/login.js";
-import { check, error } from "./checks.js";
+import { showAccount } from "./account.js";
+import { check } from "./checks.js";
 import { MAIN_FIELDS, MORE_FIELDS, TYPES, toOrder } from "./fields.js";
-import { createInput, createShares, faultOf } from "./input.js";
-import { freshPreview, knownPreview, showPreview } from "./preview.js";
+import { createInput, createShares, faultOf, textOf } from "./input.js";
+import { OrderPreview } from "./preview.js";
+import { boundOf, sweep } from "./sweep.js";
 
 // These stay for the next order, and the send button shows them. All other attributes are for one order only.
 const KEPT_FIELDS = ["account", "type", "sizeIn", "qty", "onMark", "limit", "stopPrice", "triggerPrice"];
@@ -34,8 +37,14 @@ const shares = createShares("ticket-shares", (percent) => {
   byId("ticket-size").value = percent;
 });
 byId("ticket-size").parentElement.after(shares);
+const preview = new OrderPreview("");
+byId("send").before(...preview.figures);
+byId("refusal").after(...preview.remarks);
 let side = "BUY";
-let suggested = "";
+/** Whether the trader chose the price. Otherwise it is the page's suggestion. */
+let isOwnPrice = false;
+/** The assessment that the trader sees. */
+let shown = {};
 let isSending = false;
 let ownersSoFar = 0;
 let lastPriceInput;
@@ -51,7 +60,7 @@ function readFields() {
     row.hidden = !input.when(values, accounts);
     if (row.hidden) continue;
     if (input.options) offer(control, input.options(values, accounts));
-    const value = input.kind === "flag" ? control.checked : control.value.trim();
+    const value = input.kind === "flag" ? control.checked : textOf(input);
     const fault = state.asset && faultOf(input, value, state.asset, isReduceOnly);
     control.ariaInvalid = String(Boolean(fault && value));
     if (fault) faults.push({ ...error(fault), control, isMissing: !value });
@@ -68,41 +77,41 @@ function obstacle() {
   return state.session.user && !may("trade") ? "You do not have permission to trade." : undefined;
 }
 
-/** The gateway turns a size into a quantity: it is `asked` about the size, and the `order` has its answer. */
-function assess(sizedQty) {
+/**
+ * The gateway turns a size into a quantity: it is `asked` about the size, and the `order` has its answer. The order also
+ * has the `bound` of the present book. `fixed` may give both instead.
+ */
+function assess(fixed = {}) {
+  const { asset } = state;
   const { values, faults } = readFields();
   if (obstacle()) return { values, findings: [{ ...error(obstacle()), isMissing: true }] };
   if (faults.length > 0) return { values, findings: faults };
   const asked = toOrder(values);
+  const key = JSON.stringify([asset.assetID, asked]);
   const { size, sizeIn, ...unsized } = values;
-  const qty = size ? (sizedQty ?? knownPreview(asked).qty) : values.qty;
-  if (size && !qty) return { values, asked, findings: [] };
-  const order = toOrder({ ...unsized, qty });
-  return { values, asked, order, findings: check(order, state.asset) };
+  const qty = size ? (fixed.qty ?? preview.known(asset, asked).qty) : values.qty;
+  if (size && !qty) return { values, asked, key, findings: [] };
+  const stated = toOrder({ ...unsized, qty });
+  const bound = fixed.bound ?? boundOf(stated, asset);
+  const order = { ...stated, ...bound };
+  return { values, asked, key, bound, order, findings: check(order, asset) };
 }
 
-/** Prices move, so a size is converted again. The order is never larger than the button said. */
-async function assessToSend() {
-  const shown = assess();
-  if (!shown.asked?.size) return shown;
-  const { asset } = state;
-  isSending = true;
-  render();
-  const { qty, error: failure } = await freshPreview(shown.asked);
-  isSending = false;
-  render();
-  if (asset !== state.asset || JSON.stringify(assess().asked) !== JSON.stringify(shown.asked))
-    return { findings: [error("the ticket has changed.")] };
-  return qty ? assess([qty, shown.order?.qty ?? qty].sort(compare)[0]) : { findings: [error(failure.message)] };
+/** Prices move, so a size is converted again. The order is never larger, or at a worse price, than the button said. */
+async function assessToSend({ asked, key, bound, order }) {
+  let qty;
+  if (asked?.size) {
+    isSending = true;
+    render();
+    const answer = await preview.fresh(state.asset, asked);
+    isSending = false;
+    render();
+    if (!answer.qty) return { findings: [error(answer.error.message)] };
+    [qty] = [answer.qty, order?.qty ?? answer.qty].sort(compare);
+  }
+  const now = assess({ qty, bound });
+  return now.key && now.key !== key ? { findings: [error("the ticket has changed.")] } : now;
 }
-const showFindings = keyedList(
-  byId("checks"),
-  ({ text }) => text,
-  ({ level, text, isMissing }) => {
-    const className = isMissing ? "muted" : { error: "sell", warning: "warn", note: "muted" }[level];
-    return { node: element("p", { className }, text), update() {} };
-  },
-);
 
 function caption(order) {
   if (!state.session.user && !isRecorded()) return "Log in to trade";
@@ -126,8 +135,16 @@ function captionTerms({ onMark, displayQty, oco, takeProfit, stopLoss } = {}) {
 const sizeLabel = ({ sizeIn, reduceOnly }) =>
   ({ VALUE: "Value", PERCENT: reduceOnly ? "% of position" : "% of funds", LEVERAGE: "Leverage, ×" })[sizeIn];
 
+/** Without clearing, the gateway has no preview. */
+function valueText(order) {
+  if (!order || state.asset.clearing) return "";
+  if (order.limit) return `Value ${grouped(multiply(order.qty, order.limit))}`;
+  return order.worstPrice ? `Value ${grouped(sweep(order, state.asset).cost)}` : "";
+}
+
 function render() {
-  const { values, asked, order, findings } = assess();
+  shown = assess();
+  const { values, asked, order, findings } = shown;
   shares.hidden = byId("ticket-sizeIn").parentElement.hidden;
   setText(byId("ticket-size").labels[0], sizeLabel(values));
   const isAlert = values.type === "ALERT";
@@ -141,27 +158,25 @@ function render() {
   setText(byId("send-order"), caption(order));
   setText(byId("send-terms"), captionTerms(order));
   byId("send").disabled = Boolean(obstacle());
-  setText(
-    byId("value"),
-    order?.limit && !state.asset.clearing ? `Value ${grouped(multiply(order.qty, order.limit))}` : "",
-  );
+  setText(byId("value"), valueText(order));
   setText(byId("about-type"), TYPES[values.type].replace("a trade", values.onMark ? "the mark price" : "$&"));
-  showFindings(findings);
-  showPreview(values, !values.size && findings.some(({ level }) => level === "error") ? undefined : asked);
+  showAccount(values);
+  const isFaulty = !values.size && firstError(findings);
+  const { after } = preview.show(state.asset, { values, asked: isFaulty ? undefined : asked, findings });
+  const { leverage, liquidationPrice = "none" } = after ?? {};
+  setText(byId("send-outcome"), leverage && `Leverage ${leverageText(leverage)}, liquidation ${liquidationPrice}`);
 }
 
 /** Offers a price that would trade. It does not follow the market, and never replaces the trader's own. */
 function suggestPrice() {
   const { ask, bid, last } = state.asset ?? {};
-  if (byId("ticket-limit").value !== suggested) return;
-  suggested = (side === "BUY" ? ask : bid) ?? last ?? "";
-  byId("ticket-limit").value = suggested;
+  if (!isOwnPrice) byId("ticket-limit").value = (side === "BUY" ? ask : bid) ?? last ?? "";
 }
 
 function suggestOrder() {
   const { minQty, lotSize } = state.asset ?? {};
   if (minQty) byId("ticket-qty").value = step(step(minQty, lotSize, -1), lotSize, 1);
-  suggested = "";
+  isOwnPrice = false;
   suggestPrice();
 }
 
@@ -196,45 +211,51 @@ export function takePrice(price) {
     readFields();
   }
   (candidates().find((input) => input === lastPriceInput) ?? candidates()[0]).control.value = price;
-  suggested = undefined;
+  isOwnPrice = true;
   render();
 }
 
-/** It stays until the ticket changes, so that the trader can correct the order by its figures. */
-function showRefusal(refused, subject) {
-  byId("refusal").hidden = !refused;
-  if (!refused) return;
-  const figures = refusalFigures(refused.refusal);
-  setText(byId("refusal-title"), `Rejected: ${subject}`);
-  setText(byId("refusal-text"), refused.refusal?.limit || refused.refusal?.shortfall ? "" : refused.message);
+/** Shows why an order failed or fell short, or nothing. It stays until the ticket changes, to correct the order by. */
+function showSetback(subject, { verdict, message, refusal } = {}) {
+  byId("refusal").hidden = !verdict;
+  setText(byId("refusal-title"), verdict && `${verdict}: ${subject}`);
+  setText(byId("refusal-text"), refusal?.limit || refusal?.shortfall ? "" : message);
   byId("refusal-figures").replaceChildren(
-    ...figures.flatMap(([title, text]) => [element("dt", {}, title), element("dd", {}, text)]),
+    ...refusalFigures(refusal).flatMap(([title, text]) => [element("dt", {}, title), element("dd", {}, text)]),
   );
-  byId("refusal").scrollIntoView({ block: "nearest" });
+  if (verdict) byId("refusal").scrollIntoView({ block: "nearest" });
+}
+
+function shortfallOf(order) {
+  if (!order || !isCutShort(order)) return undefined;
+  return { verdict: order.averagePrice ? "Only partly filled" : "Not filled", message: `${ending(order)}.` };
 }
 
 async function send() {
   if (!state.session.user) return openLogin();
   const { asset } = state;
-  const { order, findings } = await assessToSend();
-  const fault = findings.find(({ level }) => level === "error");
+  const mine = ownersSoFar;
+  const unseen = shown.order ? [] : [warning("The button did not show this quantity yet.")];
+  const { order, findings } = await assessToSend(shown);
+  if (mine !== ownersSoFar) return;
+  const fault = firstError(findings);
   if (fault) {
     if (byId("more").contains(fault.control)) byId("more").open = true;
     fault.control?.focus();
     return problem(`Not sent: ${fault.text}`);
   }
-  if (!(await acceptWarnings(describe(order, asset.ticker), findings))) return;
-  if (obstacle()) return problem(`Not sent: ${obstacle()}`);
+  const subject = describe(order, asset.ticker);
+  const findingsNow = () => (obstacle() ? [error(obstacle())] : [...unseen, ...check(order, asset)]);
+  if (!(await acceptWarnings(subject, findingsNow))) return;
   isSending = true;
-  showRefusal(undefined);
+  showSetback();
   render();
   const sent = new Map(inputs.map((input) => [input, contentOf(input)]));
-  const mine = ownersSoFar;
-  const refusal = await place(asset, order);
+  const { order: placed, failure } = await place(asset, order);
   if (mine !== ownersSoFar) return;
-  showRefusal(refusal, describe(order, asset.ticker));
+  showSetback(subject, failure ?? shortfallOf(placed));
   // A rejected order stays for correction. What the trader has typed since the click is for the next order.
-  for (const [input, content] of refusal ? [] : sent) {
+  for (const [input, content] of failure ? [] : sent) {
     if (!KEPT_FIELDS.includes(input.name) && contentOf(input) === content) clear(input);
   }
   isSending = false;
@@ -246,13 +267,14 @@ form.onsubmit = (event) => {
   if (!isSending) send();
 };
 form.oninput = form.onchange = render;
-form.addEventListener("input", () => showRefusal(undefined));
-follow(["asset", "owner", "blocks"], () => showRefusal(undefined));
+form.addEventListener("input", () => showSetback());
+follow(["asset", "owner", "blocks"], () => showSetback());
 form.addEventListener("focusin", ({ target }) => {
   lastPriceInput = inputs.find(({ kind, control }) => kind === "price" && control === target);
 });
-// The second click of a double click is no second order.
-byId("send").onclick = (event) => event.detail < 2;
+byId("ticket-limit").oninput = () => {
+  isOwnPrice = true;
+};
 // 100 dollars must not become 100 percent.
 byId("ticket-sizeIn").onchange = () => {
   byId("ticket-size").value = "";
@@ -273,11 +295,12 @@ follow(["asset"], () => {
 onOwnerLeaving(() => {
   ownersSoFar++;
   inputs.forEach(clear);
+  offer(byId("ticket-account"), []);
   side = "BUY";
   isSending = false;
   lastPriceInput = undefined;
   byId("more").open = false;
-  showRefusal(undefined);
+  showSetback();
   suggestOrder();
 });
 follow(["owner"], suggestPrice);

@@ -2,10 +2,10 @@
 
 import { arrowFocus, button, byId, element, setText } from "../base/dom.js";
 import { hasMoney } from "../base/money.js";
-import { commandNamed, draw, follow, isRecorded, mayCancel, state } from "../base/state.js";
+import { commandNamed, draw, follow, hasControls, isRecorded, mayCancel, state } from "../base/state.js";
 import { preferences } from "../base/storage.js";
-import { lacking } from "../base/words.js";
-import { onOwnerLeaving } from "../link/account.js";
+import { grouped, lacking } from "../base/words.js";
+import { isLoadingHistory, KEPT_FILLS, onOwnerLeaving } from "../link/account.js";
 import { loadLimits, loadLimitsWhile } from "../link/limits.js";
 import { askCancelAll } from "../ticket/amend.js";
 import { TABLES } from "./columns.js";
@@ -16,6 +16,7 @@ import { createTable } from "./table.js";
 
 const HOLD_MS = 2500;
 
+const phone = matchMedia("(width < 760px)");
 const filter = byId("only-selected");
 const tabs = [...TABLES, CUSTOMERS].map((table) => {
   const { name, title } = table;
@@ -63,25 +64,45 @@ function showTabs() {
 
 function emptyText({ name, empty, list }) {
   if (!state.session.user) return "Log in to see your orders and trades.";
+  if (list?.next) return "Nothing on this page. The next may have more.";
   if (list) return list.problem ?? (list.isLoading ? "Loading…" : empty);
-  return name === "limits" && isRecorded() ? "A recorded day shows no limits." : empty;
+  if (["fills", "messages"].includes(name) && isLoadingHistory()) return "Loading…";
+  if (name !== "limits" || !hasControls()) return empty;
+  return isRecorded() ? "A recorded day shows no limits." : (state.limitsProblem ?? empty);
 }
 
 function showLacking({ name, list, note }) {
   const starts = name === "fills" ? [...state.fillsKeptFrom.values()] : [list?.keptFrom];
   const latest = starts.filter(Boolean).sort((a, b) => Date.parse(b.time) - Date.parse(a.time))[0];
   const missing = list?.missingShards && `Incomplete: no rows from shard ${list.missingShards.join(", ")}.`;
-  note.hidden = !latest && !missing;
-  setText(note, missing ?? lacking("rows", latest));
+  const isCut = name === "fills" && shownRows.length === KEPT_FILLS;
+  const cut =
+    isCut && `These are the newest ${grouped(String(KEPT_FILLS))} trades. The order history goes further back.`;
+  setText(note, missing || cut || lacking("rows", latest));
+  note.hidden = !note.textContent;
+}
+
+/** A table that is wider than its panel would hide columns, so each of its rows becomes a card of labelled figures. */
+function fit(entry) {
+  const { panel } = entry;
+  const showCards = () => panel.classList.toggle("cards", phone.matches || entry.neededPx > panel.clientWidth + 1);
+  if (shownRows.length === 0) entry.neededPx = 0;
+  if (showCards() || holding) return;
+  entry.neededPx = shownRows.length > 0 ? panel.querySelector("table").offsetWidth : 0;
+  if (entry.neededPx <= panel.clientWidth + 1) entry.neededPx = 0;
+  showCards();
 }
 
 function render() {
   showTabs();
   const isWanted = (row) => !filter.checked || [undefined, state.asset?.assetID].includes((row.order ?? row).assetID);
   const rows = [...state[current.name].values()].filter(isWanted).map((row) => current.rowOf?.(row) ?? row);
+  // Beyond these, the page has only trades of the selected instrument.
+  if (current.name === "fills") rows.splice(KEPT_FILLS);
   shownRows = holding ? heldRows(rows) : rows;
   current.show(shownRows, emptyText(current));
   showLacking(current);
+  fit(current);
   if (rows.length > 0) offerTables();
   setText(byId("tab-orders"), `Open orders (${state.orders.size})`);
   byId("cancel-all").disabled = !mayCancel();
@@ -146,6 +167,7 @@ for (const { panel } of tabs) {
 // On a touch screen, the finger goes from a row to a button of the pages without leaving.
 for (const bar of document.querySelectorAll(".pages")) bar.addEventListener("click", release);
 follow(["asset"], release);
+new ResizeObserver(redraw).observe(byId("own-panel"));
 onOwnerLeaving(() => {
   for (const { show } of tabs) show([], "");
   release();

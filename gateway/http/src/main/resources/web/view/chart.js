@@ -28,6 +28,7 @@ let lastRange;
 let drawn = [];
 let pointedAt;
 let legendPx = 0;
+let wasShown = false;
 
 /** The space at the top that the legend takes. Neither candles nor tags go there. */
 export const topPx = () => legendPx + 22;
@@ -62,7 +63,8 @@ export const chart = createChart(byId("chart"), {
   layout: { attributionLogo: false, fontSize: 11, fontFamily: "system-ui, sans-serif" },
   localization: { locale: "en-GB", dateFormat: "yyyy-MM-dd" },
   crosshair: { mode: CrosshairMode.Normal },
-  timeScale: { timeVisible: true, rightOffset: 4, barSpacing: 9, borderVisible: false },
+  // Without a maximum of its own, the library limits the spacing to half the width, which is 0 while the chart is hidden.
+  timeScale: { timeVisible: true, rightOffset: 4, barSpacing: 9, maxBarSpacing: 200, borderVisible: false },
   rightPriceScale: { scaleMargins: { top: 0.02, bottom: 0.2 }, borderVisible: false, minimumWidth: 56 },
 });
 const volumes = chart.addSeries(HistogramSeries, {
@@ -167,7 +169,9 @@ draw(["asset", "interval"], () => {
   const decimals = state.asset?.priceDecimals ?? 2;
   const formatter = (price) => price.toFixed(decimals);
   // The library's scale takes only steps made of twos and fives, which a tick need not be.
-  prices.applyOptions({ priceFormat: { type: "custom", formatter, minMove: 10 ** -decimals, base: 10 ** decimals } });
+  const priceFormat = { type: "custom", formatter, minMove: 10 ** -decimals, base: 10 ** decimals };
+  // The axis takes the format of its first series, which is an average.
+  for (const series of [...averages.lines.map((line) => line.series), prices]) series.applyOptions({ priceFormat });
   resetView();
 });
 
@@ -185,6 +189,12 @@ new ResizeObserver(() => {
   prices.applyOptions({});
 }).observe(byId("legend"));
 
+chart.timeScale().subscribeSizeChange((width) => {
+  if (width <= 0) return;
+  byId("legend").style.right = `${prices.priceScale().width() + 8}px`;
+  if (!wasShown) resetView();
+  wasShown = true;
+});
 chart.subscribeCrosshairMove(({ time }) => {
   pointedAt = time;
   drawLegend();

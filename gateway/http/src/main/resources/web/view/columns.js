@@ -11,6 +11,7 @@ import {
   ownAccounts,
   sizeText,
   tradeValue,
+  unsettledLoss,
 } from "../base/money.js";
 import { describe, ending, endReason, isAlert, isOpen, limitText, sideOf, statusText, terms } from "../base/order.js";
 import { isAway, shortId } from "../base/shards.js";
@@ -31,8 +32,7 @@ import {
 } from "../base/words.js";
 import { fillKey, positionKey } from "../link/account.js";
 import { orderHistory, statement } from "../link/paging.js";
-import { cancel } from "../link/requests.js";
-import { askReduce, askReplace } from "../ticket/amend.js";
+import { askReduce, askReplace, cancelChecked } from "../ticket/amend.js";
 import { askClose } from "../ticket/close.js";
 import { askExits, exitText, STOP_LOSS, TAKE_PROFIT } from "../ticket/exits.js";
 import { askTransfer } from "../ticket/money.js";
@@ -193,7 +193,7 @@ export const TABLES = [
     actions: [
       action("Replace", "e", askReplace),
       action("Reduce", "r", askReduce, (order) => may("trade") && !isAlert(order)),
-      action("Cancel", "Delete", cancel, mayCancel),
+      action("Cancel", "Delete", cancelChecked, mayCancel),
       WHY,
     ],
   },
@@ -315,7 +315,13 @@ export const TABLES = [
       SHARD,
       amount("Balance", "balance"),
       amount("On hold", "hold"),
-      amount("Margin", "margin"),
+      number("Margin", (row) => grouped(subtract(row.margin, unsettledLoss(row)))),
+      {
+        ...number("Unsettled loss", (row) => unlessZero(unsettledLoss(row)) && grouped(unsettledLoss(row))),
+        hint: "Lost since the last settlement. It is not available, and the next settlement takes it from the balance",
+        tone: () => "sell",
+        optional: true,
+      },
       { ...amount("Available", "available"), tone: (row) => (sign(row.available) < 0 ? "sell" : "") },
       amount("Equity", "equity"),
       { ...number("Debt", (row) => unlessZero(row.debt) && grouped(row.debt)), tone: () => "sell", optional: true },
@@ -346,7 +352,7 @@ export const TABLES = [
       { title: "Kind", width: 96, text: (entry) => words(entry.kind) },
       SYMBOL,
       profit("Amount", (entry) => entry.amount),
-      amount("Cash after", "cash"),
+      { ...number("Cash after", (entry) => (statement.hasEveryChange() ? grouped(entry.cash) : "")), optional: true },
       CURRENCY,
       SHARD,
       { title: "For", style: "prose muted", text: causeOf },
@@ -384,7 +390,7 @@ export const TABLES = [
   {
     name: "messages",
     title: "Messages",
-    empty: "No messages.",
+    empty: "No recent messages. The order history has older orders.",
     keyOf: (message) => message.key,
     columns: [
       TIME,

@@ -10,7 +10,7 @@ import { assetPath, request } from "../link/http.js";
 import { loadLimits } from "../link/limits.js";
 import { post, problem } from "../link/messages.js";
 import { command } from "../link/requests.js";
-import { amountFault, createInput, faultOf } from "../ticket/input.js";
+import { amountFault, createInput, faultOf, textOf } from "../ticket/input.js";
 import { ask } from "./ask.js";
 
 const KINDS = {
@@ -86,8 +86,6 @@ const assetNamed = (wanted) => [...state.assets.values()].find(({ ticker }) => t
 
 const option = (value, text) => element("option", { value }, text);
 
-const textOf = (input) => input.control.value.trim();
-
 const isSymbol = ({ kind }) => kind === "INSTRUMENT" || kind === "CURRENCY";
 
 const currencyNamed = (wanted) => currencies.find(({ currency }) => currency === wanted);
@@ -150,7 +148,7 @@ function faultOfField(name, input, symbol) {
   return text === "0" ? undefined : faultOf({ kind: input.kind, label: input.label }, text, asset);
 }
 
-export async function showToken({ participant, tokenID, token }) {
+export function showToken({ participant, tokenID, token }) {
   const note = token
     ? `${participant} logs in with it at ${location.origin}. Copy it now. It cannot be shown again.`
     : "The answer with its secret was lost. Revoke it.";
@@ -164,15 +162,9 @@ export async function showToken({ participant, tokenID, token }) {
       ),
     { hidden: !token || !navigator.clipboard },
   );
-  await ask({
-    title: `API token ${tokenID}`,
-    body: [element("p", {}, note), secret, copy],
-    yes: "Done",
-    hasBack: false,
-  });
-  secret.remove();
-  copy.remove();
+  ask({ title: `API token ${tokenID}`, body: [element("p", {}, note), secret, copy], yes: "Done", hasBack: false });
 }
+
 /**
  * Sends a command, after a second question if it is drastic. The values are texts or null, by parameter name.
  * Resolves with the text of a rejection.

@@ -8,7 +8,7 @@ import { money, signed } from "../base/words.js";
 import { post } from "../link/messages.js";
 import { customers } from "../link/paging.js";
 import { command } from "../link/requests.js";
-import { createInput } from "../ticket/input.js";
+import { createInput, textOf } from "../ticket/input.js";
 import { ask } from "./ask.js";
 import { MARGIN_RATIO, SHARD } from "./columns.js";
 import { askCommand, showToken } from "./command-form.js";
@@ -77,7 +77,6 @@ export function askNewCustomer() {
   const name = createInput("customer", { kind: "text", name: "name", label: "Name" });
   const account = createInput("customer", { kind: "text", name: "account", label: "Account" });
   account.control.value = "main";
-  const textOf = (input) => input.control.value.trim();
   const send = async () => {
     const participant = textOf(name);
     const subject = `New customer ${participant}`;

@@ -58,13 +58,6 @@ enabled.checked = preferences.get("shortcuts", true);
 enabled.onchange = () => preferences.set("shortcuts", enabled.checked);
 byId("open-help").onclick = () => byId("help").showModal();
 
-/** A key that is held down must not send order after order, nor confirm its own warning. */
-function dropRepeats(event) {
-  if (!event.repeat || !["Enter", "Delete"].includes(event.key)) return;
-  event.preventDefault();
-  event.stopPropagation();
-}
-
 function onKey(event) {
   const isCommand = (event.ctrlKey || event.metaKey || event.altKey) && !event.getModifierState("AltGraph");
   if (event.defaultPrevented || isCommand || document.querySelector("dialog[open]")) return;
@@ -78,5 +71,4 @@ function onKey(event) {
   }
 }
 
-document.addEventListener("keydown", dropRepeats, { capture: true });
 document.addEventListener("keydown", onKey);

@@ -56,6 +56,9 @@ byId("key-file").onchange = ({ target }) => {
   if (target.files.length > 0) logIn(undefined, target.files[0]);
   target.value = "";
 };
+byId("login").onclose = () => {
+  if (!byId("login").open) byId("token").value = "";
+};
 byId("log-in").onclick = openLogin;
 byId("log-out").onclick = () => changeSession("DELETE").catch((error) => problem(error.message, "Still logged in"));
 otherTabs.onmessage = () => connect();

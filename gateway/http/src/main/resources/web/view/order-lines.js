@@ -5,8 +5,7 @@ import { arrowSteps, button, byId, element, keyedList, onDrag, setText } from ".
 import { describe, isAlert, isLeg, legName, sideOf, waitingField, waitingPrice } from "../base/order.js";
 import { draw, may, mayCancel, ordersOf, state } from "../base/state.js";
 import { grouped, toneOfSide, words } from "../base/words.js";
-import { cancel } from "../link/requests.js";
-import { askReplace, replaceChecked } from "../ticket/amend.js";
+import { askReplace, cancelChecked, replaceChecked } from "../ticket/amend.js";
 import { stepped } from "../ticket/input.js";
 import { LineStyle } from "../vendor/lightweight-charts.js";
 import { chart, freezeScale, isNarrow, prices, topPx } from "./chart.js";
@@ -41,7 +40,7 @@ class OrderLine {
     this.order = order;
     // Enter and screen readers click without a pointer.
     this.grip = button("", (event) => event.detail === 0 && this.activate(), { className: "grip" });
-    this.close = button("×", (event) => event.detail < 2 && cancel(this.order), { className: "close" });
+    this.close = button("×", () => cancelChecked(this.order), { className: "close" });
     this.node = element("div", { className: `order-line ${toneOfSide(sideOf(order))}` }, this.grip, this.close);
     this.stroke = prices.createPriceLine({ price: Number(this.price), lineWidth: 1 });
     this.grip.onkeydown = (event) => this.onKey(event);
@@ -109,7 +108,7 @@ class OrderLine {
     if (arrowSteps(event) !== 0 && this.isMovable)
       this.draft = stepped("price", this.price, arrowSteps(event), state.asset);
     else if (event.key === "Escape" && this.draft) this.abandon();
-    else if (event.key === "Delete") cancel(this.order);
+    else if (event.key === "Delete") cancelChecked(this.order);
     else return;
     event.preventDefault();
     redraw();

@@ -27,16 +27,21 @@ for (const list of [statement, orderHistory, customers]) {
   });
 }
 
+const chosenAsset = () => byId("only-selected").checked && state.asset && assetName(state.asset);
+
 const filterStatement = () =>
   statement.filter({
+    asset: chosenAsset(),
     accountID: account.value,
     currency: currency.value,
     holds: String(holds.checked),
     summary: String(summary.checked),
   });
 
-const filterHistory = () =>
-  orderHistory.filter({ asset: byId("only-selected").checked && state.asset && assetName(state.asset) });
+function filterByAsset() {
+  filterStatement();
+  orderHistory.filter({ asset: chosenAsset() });
+}
 
 const filterCustomers = () => customers.filter({ search: byId("customers-search").value.trim() });
 
@@ -45,7 +50,8 @@ async function downloadStatement() {
   download.ariaDisabled = "true";
   try {
     const { csv, keptFrom } = await statement.readCsv();
-    save(`statement-${state.session.user.participant}.csv`, csv);
+    const name = ["statement", state.session.user.participant, chosenAsset() && state.asset.ticker];
+    save(`${name.filter(Boolean).join("-")}.csv`, csv);
     if (keptFrom) post({ subject: "Statement", text: lacking("rows", keptFrom), tone: "warn" });
   } catch (error) {
     problem(`Not downloaded. ${error.message}`, "Statement");
@@ -59,8 +65,7 @@ function forgetPages() {
   currencies.clear();
   account.value = "";
   currency.value = "";
-  filterStatement();
-  filterHistory();
+  filterByAsset();
 }
 
 draw(["statement", "balances", "session"], () => {
@@ -74,8 +79,8 @@ follow(["owner"], forgetPages);
 onOwnerLeaving(forgetPages);
 follow(["balances", "shards"], () => statement.outdate());
 follow(["shards"], () => orderHistory.outdate());
-follow(["asset"], () => byId("only-selected").checked && filterHistory());
-byId("only-selected").addEventListener("change", filterHistory);
+follow(["asset"], () => byId("only-selected").checked && filterByAsset());
+byId("only-selected").addEventListener("change", filterByAsset);
 byId("statement-bar").onchange = filterStatement;
 byId("customers-search").oninput = filterCustomers;
 download.onclick = downloadStatement;

@@ -11,9 +11,8 @@ function createRow(columns, actions, headings) {
     cell.dataset.title = title;
     return cell;
   });
-  // By the second click of a double click, another row may be under the pointer.
   const buttons = actions.map(({ title, run }) =>
-    button(title, (event) => event.detail < 2 && run(shown), { className: "flat", name: title.toLowerCase() }),
+    button(title, () => run(shown), { className: "flat", name: title.toLowerCase() }),
   );
   const node = element("tr", { tabIndex: -1 }, ...cells);
   if (actions.length > 0) node.append(element("td", { className: "actions" }, ...buttons));

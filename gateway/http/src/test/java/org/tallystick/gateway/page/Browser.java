@@ -14,6 +14,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +112,10 @@ final class Browser implements AutoCloseable {
 
     Browser laptop() {
         return screen(1366, 650, false);
+    }
+
+    Browser smallDesk() {
+        return screen(1280, 800, false);
     }
 
     Browser phone() {
@@ -214,6 +219,31 @@ final class Browser implements AutoCloseable {
 
     Browser press(CharSequence... keys) {
         new Actions(driver).sendKeys(keys).perform();
+        return this;
+    }
+
+    /** Presses Enter with a time stamp, so that the gap between two presses does not depend on the machine's load. */
+    Browser pressEnterAt(Instant time) {
+        for (String type : List.of("keyDown", "keyUp")) {
+            driver.executeCdpCommand(
+                    "Input.dispatchKeyEvent",
+                    Map.of(
+                            "type",
+                            type,
+                            "key",
+                            "Enter",
+                            "text",
+                            "\r",
+                            "windowsVirtualKeyCode",
+                            13,
+                            "timestamp",
+                            time.toEpochMilli() / 1000.0));
+        }
+        return this;
+    }
+
+    Browser trustAnyCertificate() {
+        driver.executeCdpCommand("Security.setIgnoreCertificateErrors", Map.of("ignore", true));
         return this;
     }
 

@@ -25,7 +25,7 @@ class ClearedTradingTest extends WithPerpetual {
         assertEquals(List.of(), page.unnamedControls());
 
         page.press(Keys.ESCAPE, "p", Keys.DELETE)
-                .shows("#ask", "Sell 50 " + ticker + " market, reduce-only")
+                .shows("#ask", "Sell 50 " + ticker + " market at 9.95 or better, reduce-only")
                 .click("#ask-yes");
         page.counts(".position-line", 0).wasTold("Sold 50 at 9.95. Fee 1.25 " + currency);
         page.fill("reduceOnly").shows("#preview-error", "no position that the order would reduce");
@@ -147,6 +147,7 @@ class ClearedTradingTest extends WithPerpetual {
         page.type("#transfer-amount", "101" + Keys.ENTER).shows("#ask-error", "Only 100.50");
         page.type("#transfer-amount", "30.5" + Keys.ENTER).shows("#balances", "spare " + currency + " 30.50");
 
+        page.click("#only-selected");
         page.click("#tab-statement").shows("#statement", "Transfer -30.50 70.00 " + currency + " to account spare");
         page.click("#statement-older").shows("#statement", "Page 2").shows("#statement", "Deposit +100.00 100.00");
         page.choose("#statement-account", (String)

@@ -55,7 +55,7 @@ class ConnectionLossTest extends InBrowser {
                 .click("#send")
                 .wasTold("No answer yet")
                 .reload()
-                .wasTold("at 9.93 Not placed");
+                .wasTold("at 9.93 Outcome unknown: Not placed so far");
         assertEquals(2, floor.openOrders(ticker).size());
     }
 

@@ -53,13 +53,16 @@ class TicketTest extends InBrowser {
                 .shows("#messages", "Bought 93")
                 .shows("#messages", "the remainder could not trade immediately");
         alice.expectFailedRequests()
-                .send("type=MARKET_TO_LIMIT timeInForce=IOC")
+                .send("type=TRAILING_STOP trailOffset=0")
                 .shows("#messages", "Rejected")
                 .counts("#messages td.sell", 1);
+        alice.send("type=MARKET_TO_LIMIT").shows("#messages", "Not sent: The book has no asks");
     }
 
     @Test
     void shouldMoveAndTriggerDarkOrdersAndAlerts() {
+        // The notice of Alice's alert would show in every later test.
+        alice = floor.page(0, floor.newTrader(), ticker);
         rests("type=ALERT triggerPrice=10.04 note=look", "Alert 10.04 Untriggered at or above, look");
         alice.dragLine(PointerInput.Kind.MOUSE, "10.04", "10.02")
                 .drop()
@@ -75,7 +78,8 @@ class TicketTest extends InBrowser {
     void shouldWarnBeforeSending() {
         alice.run("faults.posts = 0");
         alice.send("limit=10.003").shows("#checks", "not a multiple of the tick size 0.01. Use 10.00 or 10.01");
-        alice.send("limit=10,5").shows("#checks", "\"10,5\" is not a number");
+        alice.send("limit=10,5,0").shows("#checks", "\"10,5,0\" is not a number");
+        alice.send("limit=1,950").shows("#checks", "can be read in two ways. Write 1950 or 1.950");
         alice.send("limit=10 qty=0").shows("#checks", "Quantity must be above zero");
         alice.send("qty=500 type=MARKET")
                 .shows("#ask", "The book shows only 100")
