@@ -15,7 +15,7 @@ from decimal import Decimal
 import httpx
 import pytest
 from conftest import PATIENCE, SEED, TALLY, free_port, tally, wait_until
-from tallystick import Backtest, Client, Refused
+from tallystick import Backtest, Client, Refused, Unavailable
 
 
 class Gateway:
@@ -196,8 +196,14 @@ def test_a_client_trades_on_two_shards_and_its_stream_outlasts_a_kill(tmp_path):
         tally("cluster", "kill", "--all", "--shard=1", "--dir", cluster)
         await_states("SERVING", "AWAY")
         orders.append(trade("ABC"))
-        with pytest.warns(UserWarning, match="lacks the shards 1"):
-            assert [balance.shard for balance in ann.balances()] == [0]
+        ann._gateways.patience = 0
+        for whole in (ann.balances, ann.positions, ann.open_orders, ann.fills, ann.statement, ann.assets, ann.mmp):
+            with pytest.raises(Unavailable, match="partial="):
+                whole()
+        ann._gateways.patience = PATIENCE
+        part = ann.balances(partial=True)
+        assert ([balance.shard for balance in part], part.to_pandas().attrs["missing_shards"]) == ([0], [1])
+        assert ann.open_orders(partial=True).missing_shards == ann.fills(partial=True).missing_shards == {1}
 
         tally("cluster", "start", "--no-feed", "--dir", cluster)
         await_states("SERVING", "SERVING")

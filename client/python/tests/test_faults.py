@@ -110,6 +110,7 @@ def test_repeats_a_command_with_its_id_at_the_next_gateway(fault):
         ([httpx.ReadError(""), httpx.ConnectError("")], OutcomeUnknown),
         ([httpx.Response(502, text="<html>"), error(503, "UNAVAILABLE")], OutcomeUnknown),
         ([error(504, "TIMEOUT"), error(401, "BAD_API_KEY")], OutcomeUnknown),
+        ([error(504, "TIMEOUT"), error(404, "UNKNOWN_INSTRUMENT")], OutcomeUnknown),
         ([error(504, "TIMEOUT"), error(409, "INSUFFICIENT_FUNDS", seq=9)], Refused),
         ([error(429, "LIMIT_EXCEEDED")], Refused),
     ],
@@ -127,12 +128,49 @@ def test_sends_back_the_history_that_it_has_seen():
     assert client.requests[1].headers["Tally-History"] == "7"
 
 
-def test_pages_past_an_empty_page_and_warns_of_a_missing_past():
+def test_pages_past_an_empty_page_and_raises_for_a_missing_past():
     kept = {"keptFrom": {"seq": 3, "time": TIME}}
     pages = {"fills": [fill(8)], "next": 8}, {"fills": [], "next": 5}, {"fills": [fill(3), fill(4)], **kept}
 
-    with pytest.warns(UserWarning, match="keeps no fills from before 2026-01-05 09:30"):
-        assert [each.seq for each in Scripted(*pages).fills()] == [3, 4, 8]
+    with pytest.raises(HistoryLost, match="keeps no fills from before 2026-01-05 09:30"):
+        Scripted(*pages).fills()
+    for enough in ({"partial": True}, {"start": TIME}, {"last": 3}):
+        assert [each.seq for each in Scripted(*pages).fills(**enough)] == [3, 4, 8]
+
+
+def test_raises_if_one_shard_has_lost_some_of_the_last_fills():
+    page = {"fills": [fill(8, shard=0)], "keptFrom": {"seq": 3, "time": "2026-01-06T00:00:00Z"}}
+
+    with pytest.raises(HistoryLost):
+        Scripted(page).fills(last=1)
+
+
+@pytest.mark.parametrize(("is_behind", "raised"), [(False, HistoryLost), (True, Unavailable)])
+def test_raises_for_an_order_that_lacks_fills(is_behind, raised):
+    order = {**ORDER, "missingFills": 6, "historyBehind": is_behind}
+
+    with pytest.raises(raised, match="6 fills"):
+        Scripted(order).order(1)
+    assert Scripted(order).order(1, partial=True).missing_fills == 6
+
+
+def test_does_not_wait_for_a_history_to_cancel():
+    client = Scripted(*[error(503, "HISTORY_UNAVAILABLE")] * 2)
+
+    with pytest.raises(Unavailable):
+        client.cancel("1")
+    assert [request.url.port for request in client.requests] == [1, 2]
+
+
+def test_never_skips_busts_that_a_gateway_lacks():
+    short = {"type": "snapshot", "gap": "TOO_OLD", "seq": 40, "fills": [], "keptFrom": {"seq": 30, "time": TIME}}
+    backfilled = {"type": "snapshot", "gap": "TOO_OLD", "seq": 40, "fills": [], "busts": [fill(20)]}
+    pages = [{"fills": []}] * 2
+
+    with pytest.raises(HistoryLost, match="busts of events 11 to 29"):
+        Scripted(*pages, sockets=[[short], [short]]).watch_fills(after=10).poll(PATIENCE)
+    fills = Scripted(*pages, sockets=[[short], [backfilled]]).watch_fills(after=10)
+    assert [each.signed_qty for each in fills.poll(PATIENCE)] == [-1]
 
 
 def test_resumes_fills_where_they_are_known_to_be_complete():

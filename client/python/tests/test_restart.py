@@ -6,7 +6,17 @@ from types import SimpleNamespace
 import httpx
 import pytest
 import websocket
-from tallystick import EventsMissing, Gap, Live, OutdatedSite, RestartError, Unavailable, exit_timer
+from tallystick import (
+    EventsMissing,
+    Gap,
+    Live,
+    OutcomeUnknown,
+    OutdatedSite,
+    Refused,
+    RestartError,
+    Unavailable,
+    exit_timer,
+)
 from tallystick.gateways import Gateways
 from test_faults import ORDER, TIME, error, fill, heartbeat
 
@@ -30,7 +40,7 @@ class Gateway:
         self.cluster, self.participant, self.history, self.takeover, self.seq = CLUSTER, 2, 0, 0, 100
         self.items = {"fills": [own_fill(50)], "margin": [], "mmp": [], "busts": []}
         self.restores, self.shards, self.kept_from = [], None, None
-        self.faults, self.commands = {}, []
+        self.faults, self.commands, self.results = {}, [], [{"status": 200}]
 
     def answer(self, request):
         path, query = request.url.path.removeprefix("/api/v1"), request.url.params
@@ -46,6 +56,7 @@ class Gateway:
             "/session": {"user": {"participantID": self.participant}},
             "/restores": {"restores": self.restores},
             "/assets/all": [ASSET],
+            "/orders/batch": {"results": self.results},
             "/balances": {"balances": []},
             "/positions": {"positions": []},
             "/fills": {"fills": [each for each in self.items["fills"] if each["seq"] > after], **page},
@@ -259,3 +270,27 @@ def test_keeps_the_exception_of_a_program_that_cannot_cancel(gateway):
     with pytest.warns(UserWarning, match="timer"), pytest.raises(KeyError), start(cancel_on_exit=8):
         gateway.faults["/orders/cancelAfter"] = error(503, "UNAVAILABLE")
         raise KeyError
+
+
+def test_reports_an_unanswered_entry_of_a_batch_as_unknown(gateway):
+    gateway.results = [{"status": 504, "error": {"code": "TIMEOUT", "message": "no"}}]
+
+    with start() as live:
+        name = live.nowait.buy("ABC", 1)
+        live.nowait.cancel_all()
+        with pytest.raises(OutcomeUnknown) as caught:
+            live.step()
+        assert (caught.value.request_id, live.step().rejections) == (name, ())
+    assert gateway.commands == ["batch", "cancelAll"]
+
+
+def test_never_sends_the_commands_of_a_step_that_raised(gateway):
+    with start(cancel_on_exit=8) as live:
+        live._timer._renewed_at -= 8
+        gateway.faults["/orders/cancelAfter"] = error(409, "SITE_RETIRED")
+        live.nowait.buy("ABC", 1)
+        with pytest.raises(Refused):
+            live.step()
+        gateway.faults.clear()
+        assert [each.code for each in live.step().rejections] == ["UNAVAILABLE"]
+    assert "batch" not in gateway.commands

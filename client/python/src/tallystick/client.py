@@ -122,6 +122,8 @@ class Client(Reader):
         self, action: str, order: Order | str | None, client_order_id: str | None, request_id: str | None, **fields: Any
     ) -> Order:
         name = order_name(order.order_id if isinstance(order, Order) else order, client_order_id)
+        # In the body, the id also repeats an entry of a batch.
+        fields["requestID"] = request_id = request_id or self._new_id()
         return Order.from_json(self.post(f"/orders/{action}/{name}", request_id=request_id, **fields))
 
     def cancel_all(

@@ -47,14 +47,14 @@ class OutcomeUnknown(TallystickError):
 
 
 class HistoryLost(TallystickError):
-    """A stream cannot continue without a gap: the exchange was restored from a backup, or the events are not kept."""
+    """A list or stream would have a gap: the exchange was restored from a backup, or the events are not kept."""
 
 
 class Gap(NamedTuple):
     """The events from `first_seq` to `last_seq`, of which the gateway cannot say whether any were yours."""
 
     kind: str
-    """The field of `Step` that may lack some: fills, busts, margin_events or mmp_triggers."""
+    """The field of `Step` that may lack some: fills, busts, margin_events or mmp_triggers; or funding, for `profit`."""
     first_seq: int
     last_seq: int
 

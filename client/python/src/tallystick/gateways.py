@@ -127,6 +127,9 @@ class Gateways:
                     if may_be_done and request_id and _was_turned_away(refusal):
                         raise OutcomeUnknown(f"the retry was rejected with {problem}", request_id) from refusal
                     raise refusal
+                if request_id and refusal.code == "HISTORY_UNAVAILABLE":
+                    # The order is not live, and the caller's next command must not wait for a history.
+                    backoff = Backoff(0)
                 # A proxy's 503 does not show how far the request got.
                 may_be_done |= answer.status_code not in (429, 503) or refusal.code == "HTTP_503"
             problem = f"{self.urls[index]}: {problem}"
@@ -294,4 +297,5 @@ def _may_pass_later(refusal: Refused) -> bool:
 def _was_turned_away(refusal: Refused) -> bool:
     """Whether the rejection says nothing about what the exchange did with an earlier attempt."""
     is_at_the_door = refusal.status in (401, 403) and "seq" not in refusal.details
-    return is_at_the_door or refusal.code in ("OTHER_HISTORY", "TOO_MANY_FAILURES")
+    has_changed = refusal.code in ("UNKNOWN_INSTRUMENT", "SITE_CLOSED", "SITE_RETIRED") and "seq" not in refusal.details
+    return is_at_the_door or has_changed or refusal.code in ("OTHER_HISTORY", "TOO_MANY_FAILURES")

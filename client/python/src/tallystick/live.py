@@ -14,16 +14,18 @@ from decimal import Decimal
 from typing import Any
 
 from .client import Client
-from .errors import EventsMissing, Refused
+from .errors import EventsMissing, OutcomeUnknown, Refused, Unavailable
 from .exit_timer import ExitTimer
 from .live_profit import LiveProfit
 from .models import Fill, MarginEvent, MmpTrigger
-from .nowait import Command, Nowait, raise_mistake, rejections_of
+from .nowait import Command, Nowait, raise_mistake, rejection, rejections_of
 from .own_events import OwnEvents
 from .restart import RestartPoint, find_start
 from .steps import Step
 
 _MOST_IN_BATCH = 50
+_UNKNOWN_STATUSES = (500, 504)
+_NOT_SENT = {"code": "UNAVAILABLE", "message": "the command was not sent, and never will be"}
 _TRADING_PATH = re.compile(r"/orders/(makeOrder|replaceOrder|massQuote|batch)|/positions/close")
 
 
@@ -56,21 +58,44 @@ class _QueuingClient(Client):
         return super().post(path, request_id=request_id, **fields)
 
     def flush(self) -> None:
-        self._cover(*(command.path for command in self.queued))
-        commands, self.queued[:] = self.queued[:], []
-        for is_alone, run in itertools.groupby(commands, lambda command: command.in_batch is None):
-            while some := list(itertools.islice(run, 1 if is_alone else _MOST_IN_BATCH)):
-                for command, result in zip(some, self._results(some)):
-                    self.rejections += rejections_of(result, command.path, command.body)
+        """Sends the queued commands. If that raises, those that were not sent become rejections, and are never sent."""
+        unsent, self.queued[:] = self.queued[:], []
+        doubts: list[OutcomeUnknown] = []
+        try:
+            self._cover(*(command.path for command in unsent))
+            while unsent:
+                some = list(itertools.takewhile(lambda each: each.in_batch, unsent[:_MOST_IN_BATCH])) or unsent[:1]
+                del unsent[: len(some)]
+                doubts += self._send_together(some)
+        finally:
+            self.rejections += (rejection(503, _NOT_SENT, each.path, each.body) for each in unsent)
+        if doubts:
+            raise doubts[0]
 
-    def _results(self, commands: list[Command]) -> list[dict[str, Any]]:
+    def _send_together(self, commands: list[Command]) -> list[OutcomeUnknown]:
+        """Notes the rejections, and returns an error for each entry of a batch whose outcome is unknown."""
         entries = [command.in_batch | command.body for command in commands if command.in_batch]
         try:
-            if entries:
-                return list(super().post("/orders/batch", requests=entries)["results"])
-            return [super().post(commands[0].path, **commands[0].body)]
+            results = self._batch(entries) if entries else [super().post(commands[0].path, **commands[0].body)]
         except Refused as refusal:
-            return [{"status": refusal.status, "error": refusal.details}] * len(commands)
+            results = [{"status": refusal.status, "error": refusal.details}] * len(commands)
+        except Unavailable:
+            self.rejections += (rejection(503, _NOT_SENT, each.path, each.body) for each in commands)
+            raise
+        doubts = []
+        for command, result in zip(commands, results):
+            if result.get("status") in _UNKNOWN_STATUSES:
+                reason = f"{command.path}: {result['error']['message']}"
+                doubts.append(OutcomeUnknown(reason, command.body.get("clientOrderID") or result["requestID"]))
+            else:
+                self.rejections += rejections_of(result, command.path, command.body)
+        return doubts
+
+    def _batch(self, entries: list[dict[str, Any]]) -> list[dict[str, Any]]:
+        """Each entry has an id of its own, by which the caller can repeat it alone."""
+        named = [each if "clientOrderID" in each else each | {"requestID": self._new_id()} for each in entries]
+        results = super().post("/orders/batch", requests=named)["results"]
+        return [result | {"requestID": entry.get("requestID")} for entry, result in zip(named, results)]
 
 
 class Live:
@@ -119,6 +144,7 @@ class Live:
                 # The predecessor's orders may have traded until just now.
                 newest = self.client._newest_event(shard=shard)
             self._earned = LiveProfit(self.client, currency, shard, min(start.fills_seq, start.margin_seq), newest)
+            self._earned.allows_missing = allow_missing
             self._events = OwnEvents(self.client, shard, start, self._earned.add)
             parts.callback(self._events.close)
             self.missing = self._events.catch_up(newest)

@@ -9,11 +9,13 @@ from collections import defaultdict, deque
 from collections.abc import Iterable
 from decimal import Decimal
 
-from .errors import Unavailable
+from .errors import EventsMissing, Gap, Unavailable
 from .models import Asset, Balance, Fill, MarginEvent, Position, StatementEntry
 from .reader import _PAGE_ROWS, Reader
 
 _RETRY_SECONDS = 60
+_MOST_LAG_EVENTS = 40_000
+"""A history that keeps up is at most this far behind its gateway."""
 _FUNDING_APART_SINCE = 5
 """Under older rules, a funding payment includes trading profit that the fills already count."""
 
@@ -30,6 +32,8 @@ class LiveProfit:
         self.assets: dict[int, Asset] = {}
         """By id, also those that have been delisted."""
         self.fees = Decimal(0)
+        self.allows_missing = False
+        """Whether to continue without funding that the gateway no longer keeps."""
         self._client = client
         self._currency = currency
         self._shard = shard
@@ -100,6 +104,7 @@ class LiveProfit:
         debts = self._read_debts() if self._debts or self._shortfalls else {}
         if not (is_funded or gone or self._shortfalls or debts != self._debts):
             return
+        self._require_history()
         if self._client.get("/session")["rulesVersion"] >= _FUNDING_APART_SINCE:
             self._read_statement()
         self._funding_seqs |= fundings
@@ -111,6 +116,12 @@ class LiveProfit:
             self._read_last_price(self.assets[key])
             self._delisted.add(key)
 
+    def _require_history(self) -> None:
+        """A query would wait for a history that is behind, and hold up the strategy."""
+        health = self._client.get("/health", shard=self._shard)
+        if health["seq"] - health["history"]["seq"] > _MOST_LAG_EVENTS:
+            raise Unavailable(f"the history has {health['history']['seq']} of {health['seq']} events")
+
     def _read_debts(self) -> dict[str | None, Decimal]:
         debts: dict[str | None, Decimal] = defaultdict(Decimal)
         for balance in map(Balance.from_json, self._client._forward("/balances", "balances", shard=self._shard)[0]):
@@ -121,8 +132,8 @@ class LiveProfit:
     def _read_statement(self) -> None:
         query = {"after": self._statement_seq, "holds": False, "limit": _PAGE_ROWS, "shard": self._shard}
         rows, lost_seq = self._client._forward("/statement", "entries", **query)
-        if lost_seq:
-            warnings.warn("the profit may lack funding that the gateway no longer keeps", stacklevel=5)
+        if lost_seq and not self.allows_missing:
+            raise EventsMissing((Gap("funding", self._statement_seq + 1, lost_seq),))
         for entry in map(StatementEntry.from_json, rows):
             self._statement_seq = entry.seq
             if entry.kind in ("FUNDING", "DEBT"):

@@ -84,10 +84,12 @@ class PaperClient(Client):
             return Book(str(ticker), int(seq), tuple(map(_level, bids.split())), tuple(map(_level, asks.split())))
         return super().book(ticker, depth)
 
-    def open_orders(self, ticker: str | None = None, *, account: str | int | None = None) -> Rows[Order]:
+    def open_orders(
+        self, ticker: str | None = None, *, account: str | int | None = None, partial: bool = False
+    ) -> Rows[Order]:
         if account is None and str(ticker).isprintable() and (answer := self._paper.read(f"OPEN\t{ticker or ''}")):
             return Rows(Order, map(Order.from_json, decode(answer)[0]))
-        return super().open_orders(ticker, account=account)
+        return super().open_orders(ticker, account=account, partial=partial)
 
 
 class PaperNowait(Nowait):

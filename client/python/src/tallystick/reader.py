@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-import warnings
 from collections.abc import Mapping
 from decimal import Decimal
 from typing import Any
 from urllib.parse import quote
 
-from .errors import EventsMissing, Gap, Refused
+import httpx
+
+from .errors import EventsMissing, Gap, HistoryLost, Refused, Unavailable
 from .gateways import Gateways
 from .live_book import LiveBook
 from .models import (
@@ -33,6 +34,7 @@ from .subscription import Subscription
 from .values import Time, time_text, to_json, to_time
 
 _PAGE_ROWS = 1000
+_MISSING_HEADER = "Tally-Missing-Shards"
 
 
 def segment(name: str | int) -> str:
@@ -53,6 +55,9 @@ class Reader:
     """The reading half of `Client`.
 
     A history query returns all rows from `start` up to but excluding `end`, or only the `last` n of them.
+
+    A list is complete, or the call raises: Unavailable while a shard is unavailable, and HistoryLost if the gateway
+    does not keep the rows. With `partial=True` you get the other rows, and the list says what it lacks.
     """
 
     def __init__(self, gateways: Gateways) -> None:
@@ -60,20 +65,35 @@ class Reader:
 
     def get(self, path: str, **query: Any) -> Any:
         """Returns the JSON of any route under /api/v1. Parameters may be in snake case, like order_id."""
-        answer = self._gateways.send("GET", path, to_json(query))
-        if "Tally-Missing-Shards" in answer.headers:
-            warnings.warn(f"{path} lacks the shards {answer.headers['Tally-Missing-Shards']}", stacklevel=2)
-        return answer.json()
+        return self._read(path, query).json()
 
-    def assets(self) -> Rows[Asset]:
-        return Rows(Asset, map(Asset.from_json, self.get("/assets/all")))
+    def _read(self, path: str, query: Mapping[str, Any]) -> httpx.Response:
+        answer = self._gateways.send("GET", path, to_json({**query, "partial": query.get("partial") or None}))
+        if _MISSING_HEADER in answer.headers and not query.get("partial") and path != "/health":
+            raise Unavailable(f"{path} lacks the shards {answer.headers[_MISSING_HEADER]}: partial=True gives the rest")
+        return answer
+
+    def _list(self, kind: type[M], path: str, field: str | None = None, **query: Any) -> Rows[M]:
+        """Returns all pages of a list of the present. Without `field`, a page is an array."""
+        rows = Rows(kind)
+        while True:
+            answer = self._read(path, query)
+            page = answer.json()
+            rows += map(kind.from_json, page[field] if field else page)
+            rows.missing_shards.update(int(each) for each in answer.headers.get(_MISSING_HEADER, "").split(",") if each)
+            query["after"] = page.get("next") if field else answer.headers.get("Tally-Next")
+            if query["after"] is None:
+                return rows
+
+    def assets(self, *, partial: bool = False) -> Rows[Asset]:
+        return self._list(Asset, "/assets/all", partial=partial)
 
     def asset(self, ticker: str) -> Asset:
         return Asset.from_json(self.get(f"/assets/{segment(ticker)}"))
 
-    def delisted(self, ticker: str | None = None) -> Rows[Asset]:
+    def delisted(self, ticker: str | None = None, *, partial: bool = False) -> Rows[Asset]:
         """The delisted instruments. History queries name one by its `asset_id`, as in instrument:7."""
-        return self._past(Asset, "/assets/delisted", "assets", None, None, None, ticker=ticker)
+        return self._past(Asset, "/assets/delisted", "assets", None, None, None, ticker=ticker, partial=partial)
 
     def book(self, ticker: str, depth: int = 10) -> Book:
         """Returns the best levels now."""
@@ -84,28 +104,32 @@ class Reader:
         )
         return Book(book["ticker"], book["seq"], bids, asks)
 
-    def order(self, order_id: str | int | None = None, *, client_order_id: str | None = None) -> Order:
-        """Returns an open or ended order with all its fills. Raises Refused with UNKNOWN_ORDER if there is none."""
+    def order(
+        self, order_id: str | int | None = None, *, client_order_id: str | None = None, partial: bool = False
+    ) -> Order:
+        """Returns an open or ended order with all its fills. Raises Refused with UNKNOWN_ORDER if there is none.
+
+        With `partial`, the order may lack fills, which `missing_fills` counts.
+        """
         order = Order.from_json(self.get(f"/orders/{order_name(order_id, client_order_id)}"))
-        if order.missing_fills:
-            warnings.warn(f"the gateway left out {order.missing_fills} fills of order {order.order_id}", stacklevel=2)
+        if order.missing_fills and not partial:
+            lack = f"{order.missing_fills} fills of order {order.order_id}: partial=True gives it without them"
+            if order.raw.get("historyBehind"):
+                raise Unavailable(f"until its history has caught up, the gateway lacks {lack}")
+            raise HistoryLost(f"the gateway cannot list {lack}")
         return order
 
-    def open_orders(self, ticker: str | None = None, *, account: str | int | None = None) -> Rows[Order]:
+    def open_orders(
+        self, ticker: str | None = None, *, account: str | int | None = None, partial: bool = False
+    ) -> Rows[Order]:
         path = "/orders/open" if ticker is None else f"/assets/{segment(ticker)}/orders/open"
-        orders, query = Rows(Order), to_json({"account": account})
-        while True:
-            page = self._gateways.send("GET", path, query)
-            orders += map(Order.from_json, page.json())
-            if "Tally-Next" not in page.headers:
-                return orders
-            query["after"] = page.headers["Tally-Next"]
+        return self._list(Order, path, account=account, after=0, partial=partial)
 
-    def balances(self, *, account: str | int | None = None) -> Rows[Balance]:
-        return Rows(Balance, map(Balance.from_json, self._forward("/balances", "balances", account=account)[0]))
+    def balances(self, *, account: str | int | None = None, partial: bool = False) -> Rows[Balance]:
+        return self._list(Balance, "/balances", "balances", account=account, partial=partial)
 
-    def positions(self, *, account: str | int | None = None) -> Rows[Position]:
-        return Rows(Position, map(Position.from_json, self._forward("/positions", "positions", account=account)[0]))
+    def positions(self, *, account: str | int | None = None, partial: bool = False) -> Rows[Position]:
+        return self._list(Position, "/positions", "positions", account=account, partial=partial)
 
     def candles(
         self,
@@ -115,21 +139,34 @@ class Reader:
         start: Time | None = None,
         end: Time | None = None,
         last: int | None = None,
+        partial: bool = False,
     ) -> Rows[Candle]:
         """`interval` is 1m, 5m, 15m, 30m, 1h, 4h, 1d, 1w or 1M. An interval without trades has no candle."""
         path = f"/assets/{segment(ticker)}/data/priceHistory"
-        return self._past(Candle, path, "candles", start, end, last, timescale=interval)
+        return self._past(Candle, path, "candles", start, end, last, partial=partial, timescale=interval)
 
     def trades(
-        self, ticker: str, *, start: Time | None = None, end: Time | None = None, last: int | None = None
+        self,
+        ticker: str,
+        *,
+        start: Time | None = None,
+        end: Time | None = None,
+        last: int | None = None,
+        partial: bool = False,
     ) -> Rows[Trade]:
-        return self._past(Trade, f"/assets/{segment(ticker)}/data/trades", "trades", start, end, last)
+        return self._past(Trade, f"/assets/{segment(ticker)}/data/trades", "trades", start, end, last, partial=partial)
 
     def marks(
-        self, ticker: str, *, start: Time | None = None, end: Time | None = None, last: int | None = None
+        self,
+        ticker: str,
+        *,
+        start: Time | None = None,
+        end: Time | None = None,
+        last: int | None = None,
+        partial: bool = False,
     ) -> Rows[Mark]:
         """The mark prices of a derivative. Those with funding have a `rate`."""
-        return self._past(Mark, f"/assets/{segment(ticker)}/data/marks", "marks", start, end, last)
+        return self._past(Mark, f"/assets/{segment(ticker)}/data/marks", "marks", start, end, last, partial=partial)
 
     def fills(
         self,
@@ -139,8 +176,9 @@ class Reader:
         start: Time | None = None,
         end: Time | None = None,
         last: int | None = None,
+        partial: bool = False,
     ) -> Rows[Fill]:
-        return self._past(Fill, "/fills", "fills", start, end, last, asset=ticker, account=account)
+        return self._past(Fill, "/fills", "fills", start, end, last, partial=partial, asset=ticker, account=account)
 
     def ended_orders(
         self,
@@ -150,8 +188,11 @@ class Reader:
         start: Time | None = None,
         end: Time | None = None,
         last: int | None = None,
+        partial: bool = False,
     ) -> Rows[Order]:
-        return self._past(Order, "/orders/ended", "orders", start, end, last, asset=ticker, account=account)
+        return self._past(
+            Order, "/orders/ended", "orders", start, end, last, partial=partial, asset=ticker, account=account
+        )
 
     def statement(
         self,
@@ -162,10 +203,11 @@ class Reader:
         start: Time | None = None,
         end: Time | None = None,
         last: int | None = None,
+        partial: bool = False,
     ) -> Rows[StatementEntry]:
         """Each change of an account's cash."""
         query = {"currency": currency, "account": account, "holds": holds}
-        return self._past(StatementEntry, "/statement", "entries", start, end, last, **query)
+        return self._past(StatementEntry, "/statement", "entries", start, end, last, partial=partial, **query)
 
     def margin_events(
         self,
@@ -175,9 +217,12 @@ class Reader:
         start: Time | None = None,
         end: Time | None = None,
         last: int | None = None,
+        partial: bool = False,
     ) -> Rows[MarginEvent]:
         """Liquidations, deleveraging, expiries, margin calls, haircuts and unpaid losses of your accounts."""
-        return self._past(MarginEvent, "/margin/events", "events", start, end, last, asset=ticker, account=account)
+        return self._past(
+            MarginEvent, "/margin/events", "events", start, end, last, partial=partial, asset=ticker, account=account
+        )
 
     def _past(
         self,
@@ -194,21 +239,29 @@ class Reader:
             raise ValueError(f"last must be 1 or more, not {last}")
         query |= {name: time_text(time) for name, time in (("from", start), ("until", end)) if time is not None}
         newest_first: Items = []
+        rows = Rows(kind)
         page: Mapping[str, Any] = {}
         while len(newest_first) != last and (not page or "next" in page):
             wanted = _PAGE_ROWS if last is None else min(_PAGE_ROWS, last - len(newest_first))
             try:
                 page = self.get(path, **query, limit=wanted, before=page.get("next"))
             except Refused as refusal:
-                if not page or refusal.code != "HISTORY_NOT_KEPT":
+                if refusal.code != "HISTORY_NOT_KEPT" or not (page or query["partial"]):
                     raise
                 page = {field: [], "keptFrom": refusal.details["keptFrom"]}
             newest_first += reversed(page[field] if last is None else page[field][len(newest_first) - last :])
-        rows = Rows(kind, map(kind.from_json, reversed(newest_first)))
+            rows.missing_shards.update(page.get("missingShards", ()))
+        rows += map(kind.from_json, reversed(newest_first))
         if "keptFrom" in page:
             rows.kept_from = to_time(page["keptFrom"]["time"])
-            if len(rows) != last and (start is None or to_time(start) < rows.kept_from):
-                warnings.warn(f"the gateway keeps no {field} from before {rows.kept_from}", stacklevel=3)
+            if len(rows) == last and rows[0].shard is not None and "time" in rows[0].raw:
+                # One shard's older rows may have taken the place of those that another has lost.
+                start = rows[0].raw["time"]
+            elif len(rows) == last:
+                return rows
+            if not query["partial"] and (start is None or to_time(start) < rows.kept_from):
+                lack = f"the gateway keeps no {field} from before {rows.kept_from}"
+                raise HistoryLost(f"{lack}: pass a later start, or partial=True for the rest")
         return rows
 
     def _forward(self, path: str, field: str, **query: Any) -> tuple[Items, int]:
@@ -229,9 +282,9 @@ class Reader:
                 return rows, lost_seq
             query["after"] = page["next"]
 
-    def mmp(self, ticker: str | None = None, *, account: str | int | None = None) -> Rows[Mmp]:
+    def mmp(self, ticker: str | None = None, *, account: str | int | None = None, partial: bool = False) -> Rows[Mmp]:
         """Your market maker protections, or those that cover an instrument."""
-        return Rows(Mmp, map(Mmp.from_json, self.get("/mmp", asset=ticker, account=account)["protections"]))
+        return self._list(Mmp, "/mmp", "protections", asset=ticker, account=account, partial=partial)
 
     def watch_book(self, ticker: str) -> LiveBook:
         """Returns a book that stays up to date until you close it."""

@@ -17,12 +17,16 @@ _DTYPES = {Decimal: "float64", int: "Int64", bool: "bool"}
 
 
 class Rows(list[M]):
-    """A list, oldest first. If the gateway does not keep the full history, `kept_from` is where its history begins."""
+    """A list, oldest first. If the gateway does not keep the full history, `kept_from` is where its history begins.
+
+    A partial list lacks the rows of `missing_shards`. A frame has both values in its `attrs`.
+    """
 
     def __init__(self, kind: type[M], rows: Iterable[M] = ()) -> None:
         super().__init__(rows)
         self._kind = kind
         self.kept_from: datetime | None = None
+        self.missing_shards: set[int] = set()
 
     def to_pandas(self, *, exact: bool = False) -> pandas.DataFrame:
         """Returns a frame with a column for each plain field. Its index is `time`, if the rows have one.
@@ -48,4 +52,8 @@ class Rows(list[M]):
         if any(row.shard is not None for row in self):
             columns["shard"] = pandas.Series([row.shard for row in self], dtype="Int64")
         frame = pandas.DataFrame(columns)
+        if self.kept_from or self.missing_shards:
+            # Parquet files store `attrs` as JSON.
+            kept_from = self.kept_from and time_text(self.kept_from)
+            frame.attrs = {"kept_from": kept_from, "missing_shards": sorted(self.missing_shards)}
         return frame.set_index("time") if "time" in columns else frame

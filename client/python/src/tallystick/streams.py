@@ -36,6 +36,7 @@ class Stream(Generic[M]):
         self._pending: deque[dict[str, Any]] = deque()
         self._seq = subscription.seq or 0
         self._loss = ""
+        self._has_asked_again = False
         self._gaps: list[Gap] | None = None
         """If set, gets the ranges that the gateway no longer has, and the stream continues after each."""
 
@@ -94,12 +95,17 @@ class Stream(Generic[M]):
         elif self._history is None:
             items = [item for item in message[self._field] if item["seq"] > self._seq]
             self._note_gap("mmp_triggers", items, message)
-        elif len(busts) >= _ITEMS_IN_SNAPSHOT and self._gaps is None:
-            raise HistoryLost(f"too many trades were busted since event {self._seq} to report them all")
         else:
             items = [{**item, "busted": False} for item in self._missed(self._history, message["seq"])]
-            if self._field == "fills":
+            if self._field != "events":
+                lacks_busts = message.get("keptFrom", {}).get("seq", 0) > self._seq + 1
+                if lacks_busts and self._gaps is None and not self._has_asked_again:
+                    # The history has answered, so a gateway that was backfilling now has the older busts.
+                    self._has_asked_again = True
+                    self._subscription.restart(self._seq)
+                    return
                 self._note_gap("busts", busts, message)
+        self._has_asked_again = False
         origin = {"shard": message["shard"]} if "shard" in message else {}
         self._pending.extend(item | origin for item in sorted(items + busts, key=lambda item: item["seq"]))
         self._seq = max(self._seq, message["seq"])
@@ -121,8 +127,11 @@ class Stream(Generic[M]):
         first_known = (
             items[0]["seq"] if len(items) >= _ITEMS_IN_SNAPSHOT else snapshot.get("keptFrom", {}).get("seq", 0)
         )
-        if self._gaps is not None and first_known > self._seq + 1:
-            self._gaps.append(Gap(kind, self._seq + 1, first_known - 1))
+        if first_known > self._seq + 1:
+            gap = Gap(kind, self._seq + 1, first_known - 1)
+            if self._gaps is None:
+                raise EventsMissing((gap,))
+            self._gaps.append(gap)
 
     def close(self) -> None:
         self._subscription.close()

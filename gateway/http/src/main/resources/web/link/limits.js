@@ -15,7 +15,7 @@ export async function loadLimits() {
   if (isLoading || !isWanted() || !mayRead || !state.link.open || isRecorded() || !hasControls()) return;
   const owner = presentOwner();
   isLoading = true;
-  const answer = await request("GET", "/limits").catch(({ message }) => ({ message }));
+  const answer = await request("GET", "/limits?partial=true").catch(({ message }) => ({ message }));
   isLoading = false;
   if (owner !== presentOwner()) return;
   set({ limits: answer.limits ? [...answer.blocks, ...answer.limits] : state.limits, limitsProblem: answer.message });

@@ -32,7 +32,7 @@ export class PagedList {
   }
 
   #pathOf(cursor, more) {
-    const query = Object.entries({ ...this.query, ...more, [this.isRanking ? "after" : "before"]: cursor });
+    const query = Object.entries({ ...this.query, ...more, partial: true, [this.isRanking ? "after" : "before"]: cursor });
     return `${this.path}?${new URLSearchParams(query.filter(([, value]) => value))}`;
   }
 
@@ -44,6 +44,7 @@ export class PagedList {
     do {
       const { csv, headers } = await request("GET", this.#pathOf(next, { limit: CSV_ROWS, format: "csv" }));
       if (filter !== this.query) throw new Error("The filter or the user has changed.");
+      if (headers.has("Tally-Missing-Shards")) throw new Error("A shard is unavailable.");
       heading = csv.slice(0, csv.indexOf("\n") + 1);
       pages.push(csv.slice(heading.length));
       next = headers.get("Tally-Next");

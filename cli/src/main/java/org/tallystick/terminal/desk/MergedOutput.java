@@ -151,7 +151,7 @@ final class MergedOutput {
                 .toList();
     }
 
-    /** What a list lacks, although it counts as shown. */
+    /** The unavailable shards of a list that every shard has. */
     List<String> warnings() {
         return isList && failure() == null
                 ? unavailable().stream()
@@ -174,12 +174,12 @@ final class MergedOutput {
             return ShardAnswers.together(
                     skipped().stream().findFirst().map(Throwable::getMessage).orElse(""), causes);
         }
-        if (isList ? reported.values().stream().allMatch(CommandFailure::isUnavailable) : reported.isEmpty()) {
+        if (isShared ? reported.values().stream().allMatch(CommandFailure::isUnavailable) : reported.isEmpty()) {
             return null;
         }
         return ShardAnswers.together(
                 isList
-                        ? "The list is not complete."
+                        ? "The list is not complete. Repeat it when the cause is fixed, or ask one shard with --shard."
                         : "NOT done on " + ShardResults.named(reported.keySet())
                                 + ". It is done on the others; repeat it when the cause is fixed.",
                 reported);

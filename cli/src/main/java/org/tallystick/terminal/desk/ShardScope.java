@@ -29,7 +29,7 @@ public final class ShardScope {
     /** Runs once, and uses {@link DeskCommand#shards} by itself. */
     public static final ShardScope OWN = new ShardScope(Mode.OWN, null);
 
-    /** Shows what each shard has, in one list with a column for the shard. An unavailable shard is named. */
+    /** Shows what each shard has, in one list with a column for the shard. It fails if a shard is unavailable. */
     public static final ShardScope LIST = new ShardScope(Mode.LIST, null);
 
     /** The same for what all shards should have alike: equal rows are shown once. */

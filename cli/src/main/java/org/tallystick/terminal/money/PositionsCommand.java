@@ -111,6 +111,10 @@ public final class PositionsCommand extends AboutAccounts {
                     || directory().cleared().values().stream().noneMatch(ClearedInstrument::isDerivative)) {
                 throw e;
             }
+            if (e.isUnavailable()) {
+                throw e.saying(
+                        e.getMessage() + "\nWith --derivatives, the open derivatives are listed without a feed.");
+            }
             warn("only open derivatives are shown: " + e.getMessage());
             return accounts;
         }

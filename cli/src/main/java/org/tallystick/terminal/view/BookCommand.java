@@ -24,6 +24,7 @@ import org.tallystick.codecs.types.Topic;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.PlainWriter;
 import org.tallystick.terminal.desk.BasisAdvice;
+import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.PastEvents;
 import org.tallystick.terminal.desk.PublicDesk;
@@ -155,7 +156,11 @@ public final class BookCommand extends DeskCommand {
         });
         trades = trades.size() < ofBook.size() ? ofBook : trades;
         if (fromSeq > 1 && trades.size() < mostTrades) {
-            warn("earlier trades may be missing: the events before event " + fromSeq + " were purged");
+            throw new CommandFailure(
+                    "HISTORY_NOT_KEPT",
+                    ExitCodes.FAILED,
+                    "Only the last " + trades.size() + " trades are known: the events before event " + fromSeq
+                            + " were purged. Ask for fewer, or name a backup with --backup DIR.");
         }
     }
 

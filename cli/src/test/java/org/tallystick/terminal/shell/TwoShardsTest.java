@@ -264,9 +264,13 @@ final class TwoShardsTest {
         // The test's own time limit is shorter than this one.
         Typed.alone("order buy 1 ABC at 8 --as BOB --timeout 1000" + remote).says("resting");
         seat.type("buy 1 XYZ at 1 --as BOB").fails(FAILED, "shard 1 is unavailable");
-        Typed list = seat.type("instrument list --json");
-        assertEquals("[1]", list.says("ABC").json().get("shardsAway").toString());
+        Typed list = seat.type("instrument list --json").fails(FAILED, "The list is not complete");
+        assertEquals("ABC", list.json().at("/instruments/0/symbol").asText(), list::out);
+        assertEquals("[1]", list.json().get("shardsAway").toString());
         assertTrue(list.err().contains("shard 1 is unavailable"), list::err);
+        seat.type("account balances --as ALICE").fails(FAILED, "The list is not complete");
+        seat.type("instrument list --shard 0").says("ABC");
+        seat.type("participant list").says("BOB");
         seat.type("instrument add NEW --uncleared").fails(FAILED, "cannot be asked");
         seat.type("money send USD ALICE 4 --shard 0 --to-shard 1").fails(FAILED, "Nothing was sent");
         seat.type("money send USD ALICE 4 --shard 0 --to-shard 1 --no-wait").says("in flight");

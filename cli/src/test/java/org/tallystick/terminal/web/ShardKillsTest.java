@@ -92,7 +92,7 @@ class ShardKillsTest {
                 "shard 0 was away after %d ms; orders confirmed so far: %d%n",
                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killedNs), confirmed.size());
         assertEquals("503 SHARD_AWAY", order(alice, "ABC", "refused").error());
-        assertEquals("0", alice.get("/fills").text("missingShards/0"));
+        assertEquals("0", alice.get("/fills?partial=true").text("missingShards/0"));
 
         processes.get(0).destroyForcibly().onExit().join();
         alice = startGateway();

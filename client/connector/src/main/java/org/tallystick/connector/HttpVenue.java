@@ -227,6 +227,11 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
                 // A refused question says nothing about the order.
                 throw e.reason() == RejectReason.UNKNOWN_ORDER ? e : new IOException(e.getMessage(), e);
             }
+            if (json.path("historyBehind").asBoolean()) {
+                // Else the missing fills would be reported without their prices.
+                throw new IOException(
+                        "the gateway's history is behind, and lacks fills of order " + json.get("orderID"));
+            }
             return order(json);
         });
     }
@@ -265,7 +270,7 @@ public final class HttpVenue implements PolledExchange, AutoCloseable {
     }
 
     private void readAssets() throws IOException, InterruptedException {
-        JsonNode listed = calls.call("/assets/all", null).json();
+        JsonNode listed = calls.call("/assets/all?partial=true", null).json();
         synchronized (departed) {
             departed.addAll(assets.keySet());
             for (JsonNode asset : listed) {

@@ -127,13 +127,14 @@ final class MarketService implements AutoCloseable {
         routes.get("/openapi.json", RouteRole.PUBLIC, Scope.GATEWAY, call -> OpenApi.describe(routes))
                 .lenient()
                 .local();
-        routes.get("/health", RouteRole.PUBLIC, Scope.ROWS, call -> health())
+        routes.get("/health", RouteRole.PUBLIC, Scope.STATUS, call -> health())
                 .jsonOnly()
                 .lenient();
         RequestAuthenticator.Log log = link == null ? RequestAuthenticator.Log.NONE : link;
         new SessionRoutes(config, market, identities, sites, log).addTo(routes);
         RequestAuthenticator entrance = new RequestAuthenticator(allowances, sites, identities, log, loss);
-        OrderRequests orders = new OrderRequests(link, trail, market, new History(market, store));
+        History history = config.exchange() == null ? new History(market, store) : History.live(market, store);
+        OrderRequests orders = new OrderRequests(link, trail, market, history);
         orders.addTo(routes);
         new TokenRoutes(orders, identities.tokens(), credentials.tokens()).addTo(routes);
         OrderMessages messages =

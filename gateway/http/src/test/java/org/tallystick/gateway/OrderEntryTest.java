@@ -91,6 +91,14 @@ class OrderEntryTest {
                         .ok()
                         .get("fills")
                         .size());
+        String download = "/fills?format=csv&asset=T" + assets;
+        alice.await("/fills?limit=1", answer -> answer.status() == 200);
+        assertEquals("400 TOO_MANY_ROWS", alice.get(download).error());
+        assertEquals(
+                1 + 1000,
+                alice.text("GET", download + "&partial=true").body().lines().count());
+        assertEquals(
+                1 + 7, alice.text("GET", download + "&limit=7").body().lines().count());
     }
 
     @Test
@@ -215,8 +223,17 @@ class OrderEntryTest {
             try (Gateway behind = fixture.start(config -> config.window(100))) {
                 WebClient user = alice.at(behind.address());
                 JsonNode first = user.post(make, body).ok();
+                String busy = limit(user, "buy", 1300, "9.05");
                 fixture.setUp(market -> {
-                    Trader flooder = market.participant("FLOODER").trader("FLOODER");
+                    Trader seller = market.participant("FLOODER").trader("FLOODER");
+                    for (int i = 0; i < 130; i++) {
+                        seller.order("T" + assets).sell(10).limit(9_05).send();
+                    }
+                    seller.await(() -> seller.pendingRequests() == 0);
+                });
+
+                fixture.setUp(market -> {
+                    Trader flooder = market.trader("FLOODER");
                     for (int i = 0; i < 150; i++) {
                         flooder.order("T" + assets).sell(10).limit(9_00).send();
                         if (i >= 10) {
@@ -233,9 +250,91 @@ class OrderEntryTest {
                         user.get("/orders/" + first.get("orderID").asText()).text("status", "fills/9/qty"));
                 assertEquals("FILLED", user.get("/orders/by-client-id/kept").text("status"));
                 assertEquals(first, user.post(make, body).ok());
-                limit(user, "buy", 10, "9.5");
+                String live = limit(user, "buy", 10, "9.5");
                 assertEquals("9.50", user.get(asset + "/data/LOBSnapshot").text("bids/0/price"));
+                assertCountsMissingFillsAndCancels(user, busy, live);
             }
+        }
+    }
+
+    private static void assertCountsMissingFillsAndCancels(WebClient user, String busy, String live) {
+        JsonNode order = user.get("/orders/" + busy).ok();
+        assertEquals("1300 true", order.get("filledQty").asText() + " " + order.get("historyBehind"));
+        assertEquals(
+                "104 26",
+                order.get("fills").size() + " " + order.get("missingFills"),
+                "its first 64, and 40 of its owner's last 50");
+        WebClient.Answer late = user.post("/orders/cancelOrder/" + busy, "");
+        assertEquals("404 UNKNOWN_ORDER orderID", late.error());
+        assertEquals(order, late.json().get("order"));
+        assertEquals(
+                "503 HISTORY_UNAVAILABLE",
+                user.post("/orders/cancelOrder/999999", "").error());
+        try (SocketClient socket = new SocketClient(user)) {
+            int unknown = socket.send("{'op':'cancelOrder','orderID':'999999'}");
+            JsonNode cancelled = socket.ask("{'op':'cancelOrder','orderID':'" + live + "'}");
+            assertEquals("CANCELED", cancelled.at("/order/status").asText());
+            assertTrue(socket.answer(unknown).get("message").asText().startsWith("no live order has this id"));
+        }
+    }
+
+    @Test
+    void shouldAnswerTheChangeOfAForgottenOrderOutOfTurn() {
+        try (Gateway forgetful = fixture.start(config -> config.window(20))) {
+            WebClient user = alice.at(forgetful.address());
+            user.post(make, "{" + BID + ",'clientOrderID':'old'}").ok();
+            String cancel = "{'op':'cancelOrder','clientOrderID':'old'";
+            user.post("/orders/batch", "{'requests':[" + cancel + ",'requestID':'once'}]}")
+                    .ok();
+            for (int i = 0; i < 20; i++) {
+                user.post("/orders/cancelOrder/" + limit(user, "buy", 10, "8"), "")
+                        .ok();
+            }
+            user.post(make, "{" + BID.replace("9.00", "9.01") + ",'clientOrderID':'off'}");
+            String live = limit(user, "buy", 10, "8");
+            user.await("/orders/ended", answer -> answer.status() == 200);
+
+            String requests = String.join(
+                    ",",
+                    cancel + ",'requestID':'once'}",
+                    cancel + "}",
+                    "{'op':'cancelOrder','clientOrderID':'off'}",
+                    "{'op':'cancelOrder','orderID':'" + live + "'}");
+
+            assertEquals(
+                    "true CANCELED REJECTED CANCELED",
+                    user.post("/orders/batch", "{'requests':[" + requests + "]}")
+                            .text(
+                                    "results/0/repeated",
+                                    "results/1/error/order/status",
+                                    "results/2/error/order/status",
+                                    "results/3/order/status"));
+        }
+    }
+
+    @Test
+    void shouldRejectAFlagThatItCannotHonour() {
+        String offer = "{'side':'sell_short','type':'limit','qty':10,'limit':10,'shortSale':%s}";
+        assertEquals(
+                "400 BAD_VALUE shortSale",
+                alice.post(make, offer.formatted(false)).error());
+        assertEquals("true", alice.post(make, offer.formatted(true)).text("shortSale"));
+        String quotes = "{'quotes':[{'assetID':'T" + assets + "'}],'mmp':%s}";
+        assertEquals(
+                "400 BAD_VALUE mmp",
+                alice.post("/orders/massQuote", quotes.formatted(false)).error());
+        alice.post("/orders/massQuote", quotes.formatted(true)).ok();
+        try (SocketClient socket = new SocketClient(alice)) {
+            assertEquals(
+                    "interval",
+                    socket.ask("{'op':'subscribe','channel':'ticker','interval':'1h'}")
+                            .get("field")
+                            .asText());
+            assertEquals(
+                    "seek",
+                    socket.ask("{'op':'subscribe','channel':'ticker','seek':'2026-01-01'}")
+                            .get("field")
+                            .asText());
         }
     }
 

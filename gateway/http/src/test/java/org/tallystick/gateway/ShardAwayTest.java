@@ -42,6 +42,7 @@ class ShardAwayTest {
             alice.post("/orders/cancelOrder/by-client-id/twice", "").ok();
             String resting = alice.post("/assets/ABC/orders/makeOrder", TWICE).text("orderID");
             try (SocketClient socket = new SocketClient(alice)) {
+                assertFindsARejectionInTheHistories(alice, socket);
                 socket.send("{'op':'subscribe','channel':'reports'}");
                 long seq = socket.await("type=snapshot shard=0").get("seq").asLong();
 
@@ -79,6 +80,28 @@ class ShardAwayTest {
         }
     }
 
+    /** No shard has a rejected order in memory. */
+    private static void assertFindsARejectionInTheHistories(WebClient alice, SocketClient socket) {
+        String rejected = TWICE.replace("twice", "bad").replace("'qty':1", "'qty':0");
+        alice.post("/assets/ABC/orders/makeOrder", rejected);
+        alice.post("/assets/XYZ/orders/makeOrder", rejected);
+        assertEquals(
+                "XYZ",
+                alice.await("/orders/by-client-id/bad", found -> found.status() == 200)
+                        .text("ticker"));
+        assertEquals(
+                "XYZ",
+                alice.post("/orders/cancelOrder/by-client-id/bad", "")
+                        .json()
+                        .at("/order/ticker")
+                        .asText());
+        assertEquals(
+                "REJECTED",
+                socket.ask("{'op':'cancelOrder','clientOrderID':'bad'}")
+                        .at("/order/status")
+                        .asText());
+    }
+
     private static void assertSaysWhatIsAway(WebClient alice, String resting) {
         WebClient.Answer refusal = order(alice, "ABC", "buy", "9");
         assertEquals(AWAY, refusal.error());
@@ -107,8 +130,12 @@ class ShardAwayTest {
         assertEquals(503, alice.text("GET", "/fills?format=csv").statusCode());
         WebClient.Answer part = alice.get("/orders/open?partial=true");
         assertEquals("XYZ 0", column(part.ok(), "ticker") + " " + part.header("Tally-Missing-Shards"));
-        assertEquals("0", alice.get("/fills").text("missingShards/0"));
-        assertEquals("false", alice.get("/limits").text("complete"));
+        for (String list : List.of("/fills", "/orders/ended", "/statement", "/balances", "/positions", "/limits")) {
+            assertEquals(AWAY, alice.get(list).error(), list);
+            assertEquals("0", alice.get(list + "?partial=true").text("missingShards/0"), list);
+        }
+        assertEquals("false", alice.get("/limits?partial=true").text("complete"));
+        assertEquals("0", alice.get("/health").text("missingShards/0"));
 
         WebClient.Answer cancelled = alice.post("/orders/cancelAll", "");
         assertEquals("502 SHARD_MISSED", cancelled.error());
@@ -172,6 +199,8 @@ class ShardAwayTest {
                     alice.get("/shards").text("0/reason"));
             assertEquals(
                     AWAY, order(alice, "ABC", "buy", "9").error(), "a shard that was never seen may have any symbol");
+            assertEquals(AWAY, alice.get("/assets/all").error());
+            assertEquals("XYZ", column(alice.get("/assets/all?partial=true").ok(), "ticker"));
             order(alice, "XYZ", "buy", "9").ok();
         }
     }

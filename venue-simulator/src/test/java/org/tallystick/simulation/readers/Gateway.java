@@ -167,7 +167,7 @@ final class Gateway implements Reader {
                         .toList());
         for (OrderInfo order : open) {
             List<OwnFill> fills = served.market.fills(order);
-            if (fills != null) {
+            if (fills.size() == order.trades()) {
                 Promise.READER_IS_WHOLE_OR_SAYS_SO.same(
                         "the fills of order " + order.orderId(),
                         order.filledQty(),

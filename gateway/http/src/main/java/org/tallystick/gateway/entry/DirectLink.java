@@ -41,7 +41,8 @@ public final class DirectLink extends CommandLink implements AutoCloseable {
         idle = exchange.idleStrategy();
         connection = exchange.connect(participant, new ConnectionListener() {});
         client = new RequestClient(
-                connection.openSession(SessionConfig.of(participant, SESSION), new SessionListener() {}),
+                connection.openSession(
+                        SessionConfig.of(participant, SESSION).maxAge(PATIENCE), new SessionListener() {}),
                 PATIENCE,
                 SystemNanoClock.INSTANCE);
         connection.awaitEstablished(client.session());

@@ -67,6 +67,9 @@ final class Fields {
             }
             values.put(name, value);
         });
+        if ("GET".equals(call.route().method())) {
+            values.remove(Call.PARTIAL);
+        }
         return new Fields(values, "", new TreeMap<>());
     }
 

@@ -1,5 +1,6 @@
 package org.tallystick.gateway.entry;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Set;
 import org.tallystick.gateway.http.Call;
@@ -44,6 +45,9 @@ record LookupRoutes(OrderRequests requests) {
                             && (asset == null || order.asset().id() == asset.id()));
         });
         if (orders.size() > limit) {
+            if (!fields.has("after")) {
+                call.requirePaging();
+            }
             call.setHeader("Tally-Next", orders.get(limit - 1).orderId());
         }
         QueuePositions queues = new QueuePositions(market, call);
@@ -59,6 +63,9 @@ record LookupRoutes(OrderRequests requests) {
     }
 
     private Object describe(Call call, OrderInfo order) {
-        return new QueuePositions(requests.market(), call).add(OrderRoutes.withAllFills(order, requests), order);
+        ObjectNode json = requests.market().order(order.orderId()) == null
+                ? OrderRoutes.withAllFills(order, requests)
+                : OrderRoutes.withFills(order, requests);
+        return new QueuePositions(requests.market(), call).add(json, order);
     }
 }

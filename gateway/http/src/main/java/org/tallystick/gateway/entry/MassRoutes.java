@@ -61,7 +61,9 @@ record MassRoutes(OrderRequests requests) {
         int account = requests.account(call, fields);
         boolean isPostOnly = fields.flag("postOnly");
         boolean isShortSale = fields.flag("shortSale");
-        // Quotes are protected with or without the flag mmp.
+        if (fields.has("mmp") && !fields.flag("mmp")) {
+            throw fields.refusal("BAD_VALUE", "mmp", "cannot be false: market maker protection covers all quotes");
+        }
         OrderForm.requireMakerRules(fields, requests.rules());
         boolean isKept = fields.flag(OrderForm.KEEP_ON_DISCONNECT);
         // A rejected request withdraws its quotes once, under a key of its own. So its id stays free for the

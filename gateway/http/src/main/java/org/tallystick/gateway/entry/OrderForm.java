@@ -163,6 +163,9 @@ final class OrderForm {
                 "side",
                 Way.class,
                 first == null ? null : !closes ? first.way : first.way == Way.BUY ? Way.SELL : Way.BUY);
+        if (side == Way.SELL_SHORT && fields.has("shortSale") && !fields.flag("shortSale")) {
+            throw fields.refusal("BAD_VALUE", "shortSale", "is false, but the side is sell_short");
+        }
         way = fields.flag("shortSale") && side == Way.SELL ? Way.SELL_SHORT : side;
         quantity = fields.has("qty") ? fields.quantity("qty", asset) : first.quantity;
         type = readType(first != null);

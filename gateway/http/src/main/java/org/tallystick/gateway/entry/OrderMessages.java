@@ -53,11 +53,12 @@ public final class OrderMessages {
     /** {@return what makes senders to one cluster} */
     public static Function<Call, Sender> senders(
             OrderRequests requests, Function<Call, CompletableFuture<Void>> admission) {
-        Map<String, Function<Call, CompletableFuture<?>>> actions = new OrderRoutes(requests).actions();
+        Map<String, Function<Call, CompletableFuture<?>>> actions = new OrderRoutes(requests, false).actions();
+        Map<String, Function<Call, CompletableFuture<?>>> outOfTurn = new OrderRoutes(requests, true).actions();
         return whole -> {
-            OrderSequence sequence = new OrderSequence(requests.link(), whole.executor());
-            return (op, part) ->
-                    sequence.add(admission.apply(part), () -> actions.get(op).apply(part));
+            OrderSequence sequence = new OrderSequence(requests, whole.executor());
+            return (op, part) -> sequence.add(
+                    admission.apply(part), new OrderSequence.Request(part, actions.get(op), outOfTurn.get(op)));
         };
     }
 

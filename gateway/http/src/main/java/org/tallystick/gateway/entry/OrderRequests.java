@@ -36,7 +36,7 @@ public record OrderRequests(CommandLink link, CommandTrail trail, MarketState ma
 
     /** Adds all routes of this package. Without a link, the door lets no command through to them. */
     public void addTo(Routes routes) {
-        new OrderRoutes(this).addTo(routes);
+        new OrderRoutes(this, false).addTo(routes);
         new LookupRoutes(this).addTo(routes);
         new AlertRoutes(this).addTo(routes);
         new ControlRoutes(this).addTo(routes);
@@ -53,14 +53,20 @@ public record OrderRequests(CommandLink link, CommandTrail trail, MarketState ma
     Route.Action command(Function<Call, CompletableFuture<?>> action) {
         return call -> {
             try {
-                return action.apply(call);
+                return history.fromMemory(() -> action.apply(call));
             } catch (ApiException e) {
-                if (e.status() != 404) {
+                if (!isUnseen(e)) {
                     throw e;
                 }
-                return link.catchUp().thenComposeAsync(now -> action.apply(call), call.executor());
+                return link.catchUp()
+                        .thenComposeAsync(now -> history.briefly(() -> action.apply(call)), call.executor());
             }
         };
+    }
+
+    /** {@return whether a request named something that is not in memory} */
+    static boolean isUnseen(ApiException error) {
+        return error.status() == 404 || History.isBehind(error);
     }
 
     /** For a command that must not act on a name or a role that has just changed. */
@@ -235,6 +241,7 @@ public record OrderRequests(CommandLink link, CommandTrail trail, MarketState ma
         return link.send(new PendingCommand(
                         call.caller().participant(), kind, call.route().isCancel(), once))
                 .thenApply(receipt -> {
+                    call.settled().complete(null);
                     // An AdminReport with this reason speaks of the command's own reference.
                     if (receipt.reason() == RejectReason.REQUEST_KEY_REUSED
                             && receipt.outcome().first(AdminReportDecoder::new) == null) {

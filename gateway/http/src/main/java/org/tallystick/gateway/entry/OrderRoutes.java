@@ -20,6 +20,7 @@ import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OrdStatus;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.gateway.history.History;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
@@ -33,12 +34,17 @@ import org.tallystick.gateway.market.OwnFill;
 import org.tallystick.gateway.market.OwnTransaction;
 import org.tallystick.gateway.market.QueuePositions;
 
-/** Makes, replaces, reduces and cancels one order, and closes a position with one. */
-record OrderRoutes(OrderRequests requests) {
+/**
+ * Makes, replaces, reduces and cancels one order, and closes a position with one.
+ *
+ * @param isOutOfTurn whether later requests have overtaken these, which must therefore change no live order
+ */
+record OrderRoutes(OrderRequests requests, boolean isOutOfTurn) {
     /** Timer events continue an uncross at this interval. */
     private static final long UNCROSS_POLL_MS = 100;
 
     private static final int UNCROSS_POLLS = 50;
+    private static final String NOT_LIVE = "No live order had this id when the request arrived.";
 
     static final String OF_ASSET = "/assets/{assetID}";
     static final String MAKE = "makeOrder";
@@ -215,9 +221,12 @@ record OrderRoutes(OrderRequests requests) {
     }
 
     private OrderInfo target(Call call, Fields fields) {
-        OrderInfo order = requests.order(call, fields);
-        if (order.asset().ticker() == null || order.asset().isDelisted()) {
-            // It was rejected for its asset, or that was delisted, so there is no book to ask.
+        OrderInfo order = lookUp(call, fields);
+        if (isOutOfTurn && order.isLive()) {
+            throw new ApiException(404, RejectReason.UNKNOWN_ORDER.name(), NOT_LIVE, idField(call));
+        }
+        if (order.asset().ticker() == null || order.asset().isDelisted() || isOutOfTurn && order.isRejected()) {
+            // There is no book to ask, or no id of the exchange to ask by.
             throw tooLate(call, order);
         }
         String name = call.path("clientOrderID");
@@ -234,6 +243,24 @@ record OrderRoutes(OrderRequests requests) {
         return order;
     }
 
+    private OrderInfo lookUp(Call call, Fields fields) {
+        try {
+            return requests.order(call, fields);
+        } catch (ApiException e) {
+            if (History.isBehind(e)) {
+                e.body()
+                        .put(
+                                "message",
+                                "no live order has this id, and an ended one cannot be looked up: " + e.getMessage());
+            }
+            throw e;
+        }
+    }
+
+    private static String idField(Call call) {
+        return call.path("orderID") == null ? "clientOrderID" : "orderID";
+    }
+
     /** The exchange looks a text id up itself, since it may belong to a newer order than this gateway knows. */
     private CompletableFuture<?> change(
             Call call, Fields fields, OrderInfo order, String idField, ToLongFunction<ChangeBuilder> request) {
@@ -242,7 +269,7 @@ record OrderRoutes(OrderRequests requests) {
         fields.means(name == null ? "orderID" : "origClientOrderID", name == null ? id : name);
         return requests.sendAbout(call, fields, idField, session -> {
                     ChangeBuilder change = session.change(order.asset().id()).account(order.accountId());
-                    return request.applyAsLong(name == null ? change.orderId(id) : change.text(name));
+                    return request.applyAsLong(name == null || isOutOfTurn ? change.orderId(id) : change.text(name));
                 })
                 .thenComposeAsync(
                         receipt -> receipt.waitsForUncross()
@@ -266,7 +293,7 @@ record OrderRoutes(OrderRequests requests) {
                 && call.route().path().contains(REDUCE)
                 && order.openQty() + order.filledQty() < status.orderQty();
         if (isReduced || order != null && !order.isLive()) {
-            return CompletableFuture.completedFuture(withAllFills(order, requests));
+            return CompletableFuture.completedFuture(withFills(order, requests));
         }
         if (pollsLeft == 0) {
             throw PendingCommand.statusUnknown();
@@ -303,14 +330,10 @@ record OrderRoutes(OrderRequests requests) {
             case CANCELED -> "The order has ended: it was cancelled.";
             case EXPIRED -> "The order has ended: it expired.";
             case REJECTED -> "The order was rejected.";
-            default -> "No live order had this id when the request arrived.";
+            default -> NOT_LIVE;
         };
-        ApiException late = new ApiException(
-                404,
-                RejectReason.UNKNOWN_ORDER.name(),
-                end,
-                call.path("orderID") == null ? "clientOrderID" : "orderID");
-        late.body().set("order", withAllFills(order, requests));
+        ApiException late = new ApiException(404, RejectReason.UNKNOWN_ORDER.name(), end, idField(call));
+        late.body().set("order", withFills(order, requests));
         return late;
     }
 
@@ -321,6 +344,24 @@ record OrderRoutes(OrderRequests requests) {
 
     private ObjectNode describe(Call call, OrderInfo order, OwnTransaction done) {
         return new QueuePositions(requests.market(), call).add(describe(order, done.fills(), requests.market()), order);
+    }
+
+    /** {@return an order with all its fills, or with those in memory if the store is behind} */
+    static ObjectNode withFills(OrderInfo order, OrderRequests requests) {
+        try {
+            return requests.history().briefly(() -> withAllFills(order, requests));
+        } catch (ApiException e) {
+            if (!History.isBehind(e)) {
+                throw e;
+            }
+            MarketState market = requests.market();
+            List<OwnFill> known = market.fills(order).stream()
+                    .filter(fill -> market.knowsBustOf(fill.trade()))
+                    .toList();
+            return requests.history()
+                    .withMissing(describe(order, known, market), order)
+                    .put("historyBehind", true);
+        }
     }
 
     static ObjectNode withAllFills(OrderInfo order, OrderRequests requests) {

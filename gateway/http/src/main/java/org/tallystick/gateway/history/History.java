@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.store.RowRange;
 import org.tallystick.archive.store.StoreQueries;
@@ -23,14 +25,53 @@ import org.tallystick.gateway.market.Sparse;
 
 /** Finds a participant's orders however old: in memory, else in the store, for which it may wait. */
 public final class History {
+    /** The code of a question that the store could not answer in time. */
+    public static final String UNAVAILABLE = "HISTORY_UNAVAILABLE";
+
     private static final int MAX_ROWS = 100_000;
+    /** Enough for a store that keeps up to write its newest events. */
+    private static final long BRIEF_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final HistoryStore.Patience NO_STORE = new HistoryStore.Patience(false, 0);
 
     private final MarketState market;
     private final HistoryStore store;
+    private final boolean isLive;
 
+    /** A history that always waits for its store, so that the answers of a backtest do not depend on timing. */
     public History(MarketState market, HistoryStore store) {
+        this(market, store, false);
+    }
+
+    private History(MarketState market, HistoryStore store, boolean isLive) {
         this.market = market;
         this.store = store;
+        this.isLive = isLive;
+    }
+
+    /** {@return the history of a live market, in which {@link #fromMemory} and {@link #briefly} limit the wait} */
+    public static History live(MarketState market, HistoryStore store) {
+        return new History(market, store, true);
+    }
+
+    /** {@return whether a request failed only because the store could not answer in time} */
+    public static boolean isBehind(ApiException error) {
+        return UNAVAILABLE.equals(error.code());
+    }
+
+    /** {@return the result of work that fails with {@link #UNAVAILABLE} if it needs the store} */
+    public <T> T fromMemory(Supplier<T> work) {
+        return isLive ? store.within(NO_STORE, work) : work.get();
+    }
+
+    /** {@return the result of work that may ask a store that keeps up, and fails with {@link #UNAVAILABLE} at any other} */
+    public <T> T briefly(Supplier<T> work) {
+        return briefly(System.nanoTime(), work);
+    }
+
+    /** {@return the same for work that has waited since a {@link System#nanoTime}} */
+    public <T> T briefly(long sinceNs, Supplier<T> work) {
+        return isLive ? store.within(new HistoryStore.Patience(true, sinceNs + BRIEF_WAIT_NS), work) : work.get();
     }
 
     /** {@return an order; null where there is none, or it is another's} */
@@ -83,7 +124,7 @@ public final class History {
     /** {@return the fills that an order had, oldest first; at most 100,000} */
     public List<OwnFill> fills(OrderInfo order) {
         List<OwnFill> recent = market.fills(order);
-        if (recent != null) {
+        if (recent.size() == order.trades()) {
             return recent;
         }
         RowRange life = RowRange.upTo(order.last().seq(), true, MAX_ROWS)

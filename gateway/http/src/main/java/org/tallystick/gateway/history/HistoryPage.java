@@ -69,6 +69,26 @@ public record HistoryPage(RowRange range, boolean isNewestFirst) {
         }
     }
 
+    /** Says where the history begins. CSV cannot, so a page that lacks rows for that reason is rejected. */
+    static void putStart(Call call, ObjectNode answer, HistoryStart start, boolean isOfIntervals) {
+        answer.set("keptFrom", Sparse.keptFrom(start));
+        boolean isAfter = isOfIntervals
+                ? call.timeNs("after", Long.MIN_VALUE) >= start.afterNs()
+                : call.number("after", 0, Long.MAX_VALUE, 0) >= start.afterSeq();
+        boolean isShort = !isAfter
+                && call.timeNs("from", Long.MIN_VALUE) < start.afterNs()
+                && (isForward(call) || !answer.has("next"));
+        if (isShort && call.wantsCsv() && !call.acceptsPart()) {
+            ApiException error = notKept(start, "from");
+            error.body()
+                    .put(
+                            "message",
+                            "the list lacks older rows: " + describe(start)
+                                    + ". Give a later from, or add partial=true");
+            throw error;
+        }
+    }
+
     static ApiException notKept(HistoryStart start, String field) {
         ApiException error = new ApiException(410, "HISTORY_NOT_KEPT", "this is too old: " + describe(start), field);
         error.body().set("keptFrom", Sparse.keptFrom(start));
@@ -98,7 +118,7 @@ public record HistoryPage(RowRange range, boolean isNewestFirst) {
 
     /** {@return the most events or intervals that a request wants} */
     public static int rows(Call call) {
-        return (int) call.number("limit", 1, MAX_ROWS, DEFAULT_ROWS);
+        return call.rows(DEFAULT_ROWS, MAX_ROWS);
     }
 
     private static int limit(Call call) {

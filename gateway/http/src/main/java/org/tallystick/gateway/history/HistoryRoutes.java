@@ -121,7 +121,7 @@ public final class HistoryRoutes {
             HistoryStart start = starts.get().orLater(before);
             if (!start.isWhole()) {
                 HistoryPage.requireKept(call, start, isOfIntervals);
-                answer.set("keptFrom", Sparse.keptFrom(start));
+                HistoryPage.putStart(call, answer, start, isOfIntervals);
             }
             return answer;
         };
@@ -308,17 +308,17 @@ public final class HistoryRoutes {
                 page,
                 queries ->
                         queries.steps(orderId, page.range().after(order.entry().seq() - 1)));
-        ObjectNode answer = Sparse.object().set("order", order.json());
-        if (!history.hasAllOf(order)) {
-            answer.set("keptFrom", Sparse.keptFrom(store.start()));
-        }
-        return page.put(
-                answer,
+        ObjectNode answer = page.put(
+                Sparse.object().set("order", order.json()),
                 "steps",
                 steps,
                 step -> Stream.of(
                         new Why(order, step, market, step.table() == ExportTable.TRADES && market.isBusted(step))
                                 .json()));
+        if (!history.hasAllOf(order)) {
+            HistoryPage.putStart(call, answer, store.start(), false);
+        }
+        return answer;
     }
 
     private <T> List<T> ask(HistoryPage page, Function<StoreQueries, List<T>> question) {

@@ -64,6 +64,9 @@ public final class HistoryStore implements AutoCloseable {
 
     private static final int MAX_QUERIES = 32;
     private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(20);
+    /** A request with a deadline does not wait for a store that lacks more events than this. */
+    private static final long MAX_NEAR_EVENTS = 2L * ExportFeed.LIVE_BATCH_EVENTS;
+
     private static final long FLUSH_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long FILL_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
@@ -80,6 +83,8 @@ public final class HistoryStore implements AutoCloseable {
     private final Worker worker;
     private final Semaphore admitted = new Semaphore(MAX_QUERIES);
     private final AtomicLong wantedSeq = new AtomicLong();
+    /** Set during {@link #within}. The market also asks the store, for old busts and instruments, so no parameter reaches all questions. */
+    private final ThreadLocal<Patience> patience = new ThreadLocal<>();
     /** One query or write at a time, so that history never takes more than one core. */
     private final ReentrantLock turn = new ReentrantLock(true);
 
@@ -103,6 +108,9 @@ public final class HistoryStore implements AutoCloseable {
 
     /** Rows from before this engine time are deleted. */
     private long deletedNs = Long.MIN_VALUE;
+
+    /** Whether a thread may ask the store, and until which {@link System#nanoTime} it may wait. */
+    record Patience(boolean mayAsk, long deadlineNs) {}
 
     /**
      * How much a store keeps.
@@ -268,15 +276,32 @@ public final class HistoryStore implements AutoCloseable {
         return ask(seq, unused -> restores.list());
     }
 
+    /** Limits the wait of all questions that the work asks on this thread. An enclosing limit stays. */
+    <T> T within(Patience limit, Supplier<T> work) {
+        if (patience.get() != null) {
+            return work.get();
+        }
+        patience.set(limit);
+        try {
+            return work.get();
+        } finally {
+            patience.remove();
+        }
+    }
+
     /** Asks the store once it has an event; an {@link ApiException} where it cannot answer in time. */
     <T> T ask(long seq, Function<StoreQueries, T> question) {
+        Patience limit = patience.get();
+        if (limit != null && (!limit.mayAsk || seq - storedSeq > MAX_NEAR_EVENTS)) {
+            throw behind(seq);
+        }
         if (!admitted.tryAcquire()) {
             throw unavailable(MAX_QUERIES + " queries are waiting for the history");
         }
         try {
             want(seq);
-            long deadlineNs = System.nanoTime() + WAIT_NS;
-            boolean isInTime = turn.tryLock(WAIT_NS, TimeUnit.NANOSECONDS);
+            long deadlineNs = limit == null ? System.nanoTime() + WAIT_NS : limit.deadlineNs;
+            boolean isInTime = turn.tryLock(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS);
             while (isInTime && storedSeq < seq) {
                 String failed = hasDied ? stall() : writeFailure;
                 if (failed != null) {
@@ -285,7 +310,7 @@ public final class HistoryStore implements AutoCloseable {
                 isInTime = !worker.isClosed() && grown.awaitNanos(deadlineNs - System.nanoTime()) > 0;
             }
             if (!isInTime) {
-                throw unavailable("the history is busy, and has " + Math.max(0, storedSeq) + " of " + seq + " events");
+                throw behind(seq);
             }
             return question.apply(queries);
         } catch (ExportException e) {
@@ -303,8 +328,12 @@ public final class HistoryStore implements AutoCloseable {
         }
     }
 
+    private ApiException behind(long seq) {
+        return unavailable("the history is busy, and has " + storedSeq() + " of " + seq + " events");
+    }
+
     private static ApiException unavailable(String why) {
-        return new ApiException(503, "HISTORY_UNAVAILABLE", why + ". Try again, here or at another gateway");
+        return new ApiException(503, History.UNAVAILABLE, why + ". Try again, here or at another gateway");
     }
 
     private void run() {

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -27,6 +28,9 @@ public final class Call {
     /** With this header set to true, the orders in the answer have their queue positions. */
     public static final String QUEUE_HEADER = "Tally-Queue";
 
+    /** With this parameter set to true, a list may lack rows. */
+    public static final String PARTIAL = "partial";
+
     private final Request request;
     private final Response response;
     private final Callback callback;
@@ -37,6 +41,8 @@ public final class Call {
     private final Map<String, String> query = new LinkedHashMap<>();
     /** What is found out once for this request and all its copies, by name. */
     private final Map<String, Object> findings;
+
+    private final CompletableFuture<Void> settled = new CompletableFuture<>();
 
     private ObjectNode body;
     private Caller caller;
@@ -184,6 +190,11 @@ public final class Call {
         return isRepeated;
     }
 
+    /** {@return what completes once the request can change no order any more} Its answer may still wait for the history. */
+    public CompletableFuture<Void> settled() {
+        return settled;
+    }
+
     /** {@return the server's threads} */
     public Executor executor() {
         return executor;
@@ -218,6 +229,31 @@ public final class Call {
     /** {@return a parameter that is true or false} */
     public boolean flag(String name, boolean otherwise) {
         return param(name) == null ? otherwise : Boolean.parseBoolean(word(name, "true", "false"));
+    }
+
+    /** {@return whether the request asks for CSV} */
+    public boolean wantsCsv() {
+        return "csv".equalsIgnoreCase(param("format"));
+    }
+
+    /** {@return whether the request accepts a list that lacks rows} */
+    public boolean acceptsPart() {
+        return flag(PARTIAL, false);
+    }
+
+    /** {@return the parameter {@code limit} of a list} CSV cannot say that rows follow, so by default it has the most. */
+    public int rows(int usual, int most) {
+        return (int) number("limit", 1, most, wantsCsv() ? most : usual);
+    }
+
+    /** Rejects a list that has a next page and cannot say so in its body, unless the request expects pages. */
+    public void requirePaging() {
+        if (param("limit") == null && !acceptsPart()) {
+            throw new ApiException(
+                    400,
+                    "TOO_MANY_ROWS",
+                    "the list needs more than one response: select fewer rows, or add partial=true and follow Tally-Next");
+        }
     }
 
     /** {@return a parameter that is one of some words, in either case; null where there is none} */

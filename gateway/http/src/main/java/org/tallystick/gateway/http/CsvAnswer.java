@@ -92,8 +92,12 @@ record CsvAnswer(JsonPointer rows, boolean isBook, List<Column> columns) {
     }
 
     /** {@return the rows of an answer} What a client needs beside them goes into the headers. */
-    PlainText write(Object answer, Response response) {
+    PlainText write(Object answer, Call call) {
+        Response response = call.response();
         JsonNode json = treeOf(answer, TimeDecimals.of(response.getRequest()));
+        if (json.hasNonNull("next")) {
+            call.requirePaging();
+        }
         Map.of("Tally-Next", "/next", "Tally-Seq", "/seq", "Tally-Kept-From", "/keptFrom/time")
                 .forEach((header, place) -> {
                     if (json.at(place).isValueNode()) {

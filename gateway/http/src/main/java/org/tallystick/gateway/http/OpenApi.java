@@ -67,6 +67,12 @@ public final class OpenApi {
                         .addObject()
                         .put(REF, "#/components/parameters/format");
             }
+            if (route.csvRows() != null || route.scope().isList()) {
+                operation(all, route)
+                        .withArrayProperty(PARAMETERS)
+                        .addObject()
+                        .put(REF, "#/components/parameters/partial");
+            }
         }
         return all;
     }

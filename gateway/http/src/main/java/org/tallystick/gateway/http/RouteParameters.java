@@ -59,7 +59,7 @@ record RouteParameters(Set<String> names, CsvAnswer csv, FilterNames filters) {
             }
         }
         boolean isCsv = csv != null && "csv".equals(call.word("format", "json", "csv"));
-        return isCsv ? answer -> csv.write(answer, call.response()) : UnaryOperator.identity();
+        return isCsv ? answer -> csv.write(answer, call) : UnaryOperator.identity();
     }
 
     private boolean isKnown(Call call, String name) {

@@ -19,6 +19,8 @@ public enum Scope {
     CLOSURE,
     /** The rows of all, in one response. */
     ROWS,
+    /** The state of each, which shows an unavailable one without an error. */
+    STATUS,
     /** Rows that every shard has, so the list is complete even if one is unavailable. */
     DEFINITIONS,
     /** The rows of all, and the last known instruments of an unavailable shard. */
@@ -49,7 +51,7 @@ public enum Scope {
     /** {@return whether the rows of all shards are merged} */
     public boolean isList() {
         return switch (this) {
-            case ROWS, DEFINITIONS, INSTRUMENTS, OPEN_ORDERS, HOLDINGS, HISTORY, RANKING -> true;
+            case ROWS, STATUS, DEFINITIONS, INSTRUMENTS, OPEN_ORDERS, HOLDINGS, HISTORY, RANKING -> true;
             default -> false;
         };
     }

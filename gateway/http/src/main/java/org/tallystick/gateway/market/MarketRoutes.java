@@ -236,7 +236,7 @@ public final class MarketRoutes {
 
     private static ObjectNode steps(MarketState market, Call call) {
         long afterNs = call.timeNs("after", market.timeNs());
-        int limit = (int) call.number("limit", 1, MAX_STEPS, DEFAULT_STEPS);
+        int limit = call.rows(DEFAULT_STEPS, MAX_STEPS);
         return market.read(() -> market.model().calendars.steps(call.path("calendar"), afterNs, limit));
     }
 

@@ -15,6 +15,7 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.table.EventRow;
@@ -434,12 +435,16 @@ public final class MarketState {
     /** {@return whether a trade was busted; for an old one it may ask the store} */
     public boolean isBusted(EventRow trade) {
         synchronized (this) {
-            boolean isKnown = model.recentTrades.isBusted(trade);
-            if (isKnown || !model.recentTrades.mayBeBusted(trade)) {
-                return isKnown;
+            if (knowsBustOf(trade)) {
+                return model.recentTrades.isBusted(trade);
             }
         }
         return storedBusts.test(RecentTrades.idOf(trade));
+    }
+
+    /** {@return whether {@link #isBusted} needs no store for a trade} */
+    public synchronized boolean knowsBustOf(EventRow trade) {
+        return model.recentTrades.isBusted(trade) || !model.recentTrades.mayBeBusted(trade);
     }
 
     /** Names who knows the busts that memory lacks, by the ids of their trades. */
@@ -503,11 +508,29 @@ public final class MarketState {
                 .orElse(null);
     }
 
-    /** {@return the fills that an order had; null where only the store has them all} */
-    public synchronized List<OwnFill> fills(OrderInfo order) {
-        KnownOrders.Known known = model.orders.get(order.orderId());
-        List<OwnFill> kept = known == null ? List.of() : known.fills;
-        return kept.size() < order.trades() ? null : List.copyOf(kept.subList(0, (int) order.trades()));
+    /** {@return those fills of an order that are in memory, oldest first: its first ones, and its recent ones} */
+    public List<OwnFill> fills(OrderInfo order) {
+        List<OwnFill> first;
+        List<OwnFill> later;
+        synchronized (this) {
+            KnownOrders.Known known = model.orders.get(order.orderId());
+            first = known == null ? List.of() : known.fills;
+            Portfolio owner = model.portfolios.get(order.participantId());
+            if (first.size() >= order.trades() || owner == null) {
+                return first.stream().limit(order.trades()).toList();
+            }
+            EventRow last = first.isEmpty()
+                    ? order.entry()
+                    : first.get(first.size() - 1).trade();
+            later = new ArrayList<>(owner.fills.items.after(last.seq(), Integer.MAX_VALUE));
+        }
+        return Stream.concat(
+                        first.stream(),
+                        later.stream()
+                                .takeWhile(fill ->
+                                        fill.trade().seq() <= order.last().seq())
+                                .filter(fill -> fill.orderId() == order.orderId()))
+                .toList();
     }
 
     /** {@return what the transaction with an event did; null where only the store knows} */

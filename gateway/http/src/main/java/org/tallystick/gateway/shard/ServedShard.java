@@ -1,7 +1,6 @@
 package org.tallystick.gateway.shard;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.tallystick.gateway.door.Identities;
 import org.tallystick.gateway.door.RequestAuthenticator;
@@ -43,10 +42,8 @@ public record ServedShard(
     Call copyOf(Call call) {
         Call copy = call.copy(
                 routes.getOrDefault(call.route().method() + call.route().path(), call.route()));
-        for (String name : List.of(ShardDirectory.SHARD, ShardReplies.PARTIAL)) {
-            copy.query().remove(name);
-            copy.body().remove(name);
-        }
+        copy.query().remove(ShardDirectory.SHARD);
+        copy.body().remove(ShardDirectory.SHARD);
         return copy;
     }
 

@@ -38,9 +38,7 @@ final class ShardApi {
         ObjectNode operation = OpenApi.operation(api, route);
         Scope scope = route.scope();
         addParameter(operation, scope == Scope.NEW_ASSET ? "newShard" : ShardDirectory.SHARD);
-        if (scope.isList() && route.csvRows() != null) {
-            addParameter(operation, ShardReplies.PARTIAL);
-        }
+
         JsonNode described = operation.at("/responses/200" + OpenApi.JSON_SCHEMA);
         if (described.isMissingNode()) {
             return;

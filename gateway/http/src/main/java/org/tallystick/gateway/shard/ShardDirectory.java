@@ -74,7 +74,7 @@ final class ShardDirectory implements ShardFeeds {
         }
         return ofId != null || asset == null
                 ? CompletableFuture.completedFuture(ofId == null ? named : ofId)
-                : ofAsset(asset, field, named, call.executor());
+                : ofAsset(asset, field, named, call);
     }
 
     private ShardSlot ofId(Call call) {
@@ -104,23 +104,28 @@ final class ShardDirectory implements ShardFeeds {
     }
 
     /** An instrument that is unknown here may have been defined a moment ago. */
-    CompletableFuture<ShardSlot> ofAsset(String asset, String field, ShardSlot named, Executor executor) {
+    CompletableFuture<ShardSlot> ofAsset(String asset, String field, ShardSlot named, Call call) {
         if (named != null && !isElsewhere(asset, named)) {
             return CompletableFuture.completedFuture(named);
         }
         return named == null && holders(asset).size() == 1
                 ? CompletableFuture.completedFuture(holder(asset, field, null))
-                : catchUp(executor).thenApplyAsync(now -> pastHolder(asset, field, named), executor);
+                : catchUp(call.executor())
+                        .thenApplyAsync(
+                                now -> pastHolder(
+                                        asset, field, named, call.route().isCommand()),
+                                call.executor());
     }
 
-    /** The id may be that of a delisted instrument, for which each shard may have to ask its store. */
-    private ShardSlot pastHolder(String asset, String field, ShardSlot named) {
+    /** The id may be that of a delisted instrument, for which each shard may have to ask its store. A command asks none. */
+    private ShardSlot pastHolder(String asset, String field, ShardSlot named, boolean isCommand) {
         List<ShardSlot> past = !isId(asset) || named == null && !holders(asset).isEmpty()
                 ? List.of()
                 : (named == null ? all : List.of(named))
                         .stream()
-                                .filter(slot -> slot.test(market ->
-                                        market.assetOf(Asset.idIn(asset)).isDelisted()))
+                                .filter(slot -> slot.test(market -> isCommand
+                                        ? market.listings().justDelisted(asset) != null
+                                        : market.assetOf(Asset.idIn(asset)).isDelisted()))
                                 .toList();
         if (past.size() > 1) {
             throw onSeveral(

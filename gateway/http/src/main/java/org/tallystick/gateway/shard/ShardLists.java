@@ -34,8 +34,7 @@ record ShardLists(ShardDirectory directory, ShardReplies replies) {
     private static final int MAX_HOLDINGS = 5_000;
 
     /** A shard that does not know the participant, account or currency has no rows of it. */
-    private static final Set<String> NO_ROWS =
-            Set.of("UNKNOWN_PARTICIPANT", "UNKNOWN_ACCOUNT", "UNKNOWN_ASSET", "HISTORY_NOT_KEPT");
+    private static final Set<String> NO_ROWS = Set.of("UNKNOWN_PARTICIPANT", "UNKNOWN_ACCOUNT", "UNKNOWN_ASSET");
 
     /** The replies to one request, of which at least one is good. */
     private record Parts(List<ShardReply> all, List<ShardReply> good, List<ShardReply> missing) {}
@@ -51,12 +50,16 @@ record ShardLists(ShardDirectory directory, ShardReplies replies) {
     }
 
     private CompletableFuture<Parts> ask(List<ShardSlot> slots, Call call, ShardReplies.Change change) {
-        boolean takesPart = call.flag(ShardReplies.PARTIAL, false);
+        boolean takesPart = call.acceptsPart();
+        // JSON says with keptFrom where a shard's history begins, and CSV cannot.
+        boolean needsPast = call.wantsCsv() && !takesPart;
         return replies.ask(slots, call, change).thenApply(all -> {
             List<ShardReply> good = all.stream().filter(ShardReply::isGood).toList();
             List<ShardReply> missing = all.stream()
-                    .filter(reply ->
-                            !reply.isGood() && !NO_ROWS.contains(reply.error().code()))
+                    .filter(reply -> !reply.isGood()
+                            && !NO_ROWS.contains(reply.error().code())
+                            && (needsPast
+                                    || !"HISTORY_NOT_KEPT".equals(reply.error().code())))
                     .toList();
             ShardReply telling = all.stream()
                     .filter(ShardReplies::isDecisive)
@@ -78,7 +81,7 @@ record ShardLists(ShardDirectory directory, ShardReplies replies) {
     }
 
     private static void tellMissing(Call call, Parts parts, boolean takesPart) {
-        if (parts.missing.isEmpty()) {
+        if (parts.missing.isEmpty() || call.route().scope() == Scope.DEFINITIONS) {
             return;
         }
         call.response()
@@ -88,12 +91,10 @@ record ShardLists(ShardDirectory directory, ShardReplies replies) {
                         parts.missing.stream()
                                 .map(reply -> Integer.toString(reply.shard()))
                                 .collect(Collectors.joining(",")));
-        // A bare list would look complete.
-        boolean isBare = "csv".equalsIgnoreCase(call.param("format"))
-                || parts.good.get(0).json().isArray()
-                        && call.route().scope() != Scope.DEFINITIONS
-                        && call.route().scope() != Scope.INSTRUMENTS;
-        if (isBare && !takesPart) {
+        boolean isWhole = call.route().scope() == Scope.STATUS
+                || call.route().scope() == Scope.INSTRUMENTS
+                        && parts.missing.stream().allMatch(reply -> reply.slot().wasSeen());
+        if (!isWhole && !takesPart) {
             ApiException error = parts.missing.get(0).refusal();
             error.body()
                     .put(
@@ -167,23 +168,29 @@ record ShardLists(ShardDirectory directory, ShardReplies replies) {
     private CompletableFuture<Object> openOrders(Call call) {
         int first = OrderNumber.shardOf(call.number(AFTER, 0, Long.MAX_VALUE, 0));
         int limit = (int) call.number("limit", 1, MAX_OPEN_ORDERS, MAX_OPEN_ORDERS);
-        return ask(from(first), call, ShardReplies.Change.NONE).thenApply(parts -> {
-            ArrayNode rows = ApiJson.array();
-            boolean hasMore = false;
-            for (ShardReply reply : parts.good) {
-                hasMore |= rows.size() + reply.json().size() > limit || reply.header(NEXT_HEADER) != null;
-                ShardReplies.mark(reply.json(), reply.shard())
-                        .valueStream()
-                        .limit(limit - rows.size())
-                        .forEach(rows::add);
-            }
-            if (hasMore) {
-                call.response()
-                        .getHeaders()
-                        .put(NEXT_HEADER, rows.get(limit - 1).get("orderID").asText());
-            }
-            return rows;
-        });
+        return ask(from(first), call, (slot, copy) -> ShardReplies.set(copy, "limit", limit))
+                .thenApply(parts -> {
+                    ArrayNode rows = ApiJson.array();
+                    boolean hasMore = false;
+                    for (ShardReply reply : parts.good) {
+                        hasMore |= rows.size() + reply.json().size() > limit || reply.header(NEXT_HEADER) != null;
+                        ShardReplies.mark(reply.json(), reply.shard())
+                                .valueStream()
+                                .limit(limit - rows.size())
+                                .forEach(rows::add);
+                    }
+                    if (hasMore) {
+                        if (call.param(AFTER) == null) {
+                            call.requirePaging();
+                        }
+                        call.response()
+                                .getHeaders()
+                                .put(
+                                        NEXT_HEADER,
+                                        rows.get(limit - 1).get("orderID").asText());
+                    }
+                    return rows;
+                });
     }
 
     /** Never none, since some shard must judge the request. */

@@ -1,6 +1,7 @@
 package org.tallystick.gateway.shard;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -8,9 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.tallystick.gateway.door.RequestAuthenticator;
 import org.tallystick.gateway.entry.OrderMessages;
+import org.tallystick.gateway.history.History;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiText;
 import org.tallystick.gateway.http.Call;
@@ -23,18 +27,39 @@ record ShardOrders(ShardDirectory directory, ShardReplies replies) {
     private static final String CLIENT_ID = "clientOrderID";
 
     /** What a shard has under a client's id: an order, or null; or else why it cannot tell. */
-    private record Found(ShardSlot slot, OrderInfo order, ApiException doubt) {}
+    private record Found(ShardSlot slot, OrderInfo order, ApiException doubt) {
+        boolean needsHistory() {
+            return doubt != null && History.isBehind(doubt);
+        }
+    }
+
+    /** Runs a lookup, and limits its wait for a shard's history. */
+    private interface Waiting extends BiFunction<History, Supplier<OrderInfo>, OrderInfo> {}
 
     /** {@return the shard with the live order that an admitted request names, or else with the last one that ended} */
     CompletableFuture<ShardSlot> holderOf(Call call) {
+        return candidates(call)
+                .thenCompose(slots -> slots.size() == 1
+                        ? CompletableFuture.completedFuture(slots.get(0))
+                        : find(slots, call, call.route().isCommand() ? History::briefly : (history, work) -> work.get())
+                                .thenApply(ShardOrders::choose));
+    }
+
+    /** {@return the shard that has the order in memory, or else those whose history may have it} */
+    private CompletableFuture<List<ShardSlot>> candidates(Call call) {
         List<ShardSlot> live =
                 directory.all.stream().filter(slot -> hasLive(slot, call)).toList();
         if (live.size() == 1 && call.param("account") == null && call.param("accountID") == null) {
-            return CompletableFuture.completedFuture(live.get(0));
+            return CompletableFuture.completedFuture(live);
         }
-        return ShardReplies.all(
-                        directory.all.stream().map(slot -> find(slot, call)).toList())
-                .thenApply(ShardOrders::choose);
+        return find(directory.all, call, History::fromMemory).thenApply(all -> {
+            ShardSlot chosen = choose(all.stream()
+                    .map(found -> found.needsHistory() ? new Found(found.slot, null, null) : found)
+                    .toList());
+            List<ShardSlot> unsure =
+                    all.stream().filter(Found::needsHistory).map(Found::slot).toList();
+            return unsure.isEmpty() || all.stream().anyMatch(found -> found.order != null) ? List.of(chosen) : unsure;
+        });
     }
 
     private static boolean hasLive(ShardSlot slot, Call call) {
@@ -44,14 +69,21 @@ record ShardOrders(ShardDirectory directory, ShardReplies replies) {
         return order != null && order.isLive();
     }
 
-    private CompletableFuture<Found> find(ShardSlot slot, Call call) {
+    private CompletableFuture<List<Found>> find(List<ShardSlot> slots, Call call, Waiting waiting) {
+        return ShardReplies.all(
+                slots.stream().map(slot -> find(slot, call, waiting)).toList());
+    }
+
+    private CompletableFuture<Found> find(ShardSlot slot, Call call, Waiting waiting) {
         return CompletableFuture.completedFuture(slot)
                 .thenApply(ShardSlot::served)
                 .thenCompose(served -> served.orders()
                         .link()
                         .catchUp()
                         .thenApplyAsync(
-                                now -> served.orders().namedOrder(served.copyFor(call, slot.number())),
+                                now -> waiting.apply(
+                                        served.orders().history(),
+                                        () -> served.orders().namedOrder(served.copyFor(call, slot.number()))),
                                 call.executor()))
                 .handle((order, failure) -> {
                     ApiException error = failure == null ? null : ApiException.of(failure, replies.log());
@@ -112,16 +144,38 @@ record ShardOrders(ShardDirectory directory, ShardReplies replies) {
         public CompletableFuture<Object> send(String op, Call part) {
             door.checkPart(part);
             CompletableFuture<CompletableFuture<Object>> sent =
-                    routed.thenCompose(turn -> shardOf(part)).thenApply(slot -> deliver(slot, op, part));
+                    routed.thenCompose(turn -> shardsOf(part)).thenApply(slots -> deliver(slots, op, part));
             routed = sent.handle((answer, failure) -> null);
             return sent.thenCompose(Function.identity());
         }
 
-        private CompletableFuture<ShardSlot> shardOf(Call part) {
+        private CompletableFuture<List<ShardSlot>> shardsOf(Call part) {
             return directory.narrow(part).thenCompose(named -> {
                 ShardSlot slot = named == null ? underWay.get(part.path(CLIENT_ID)) : named;
-                return slot == null ? holderOf(part) : CompletableFuture.completedFuture(slot);
+                return slot == null ? candidates(part) : CompletableFuture.completedFuture(List.of(slot));
             });
+        }
+
+        /** Several shards get the change of an order that none has live. Each answers out of turn, and the best answer counts. */
+        private CompletableFuture<Object> deliver(List<ShardSlot> slots, String op, Call part) {
+            if (slots.size() == 1) {
+                return deliver(slots.get(0), op, part);
+            }
+            List<CompletableFuture<Object>> answers =
+                    slots.stream().map(slot -> deliver(slot, op, part)).toList();
+            return ShardReplies.all(answers.stream()
+                            .map(answer -> answer.handle((order, failure) -> rank(failure)))
+                            .toList())
+                    .thenCompose(ranks -> answers.get(ranks.indexOf(Collections.min(ranks))));
+        }
+
+        /** An outcome comes before an ended order, that before a doubt, and that before a denial. */
+        private int rank(Throwable failure) {
+            if (failure == null) {
+                return 0;
+            }
+            ApiException error = ApiException.of(failure, replies.log());
+            return error.body().has("order") ? 1 : error.status() == 404 ? 3 : 2;
         }
 
         private CompletableFuture<Object> deliver(ShardSlot slot, String op, Call part) {

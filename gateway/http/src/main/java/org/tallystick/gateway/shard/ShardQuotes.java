@@ -35,7 +35,7 @@ record ShardQuotes(ShardDirectory directory, ShardReplies replies) {
 
     private CompletableFuture<Named> find(Call call, int index, String field, String asset, ShardSlot stated) {
         return CompletableFuture.completedFuture("quotes." + index + "." + field)
-                .thenCompose(path -> directory.ofAsset(asset, path, stated, call.executor()))
+                .thenCompose(path -> directory.ofAsset(asset, path, stated, call))
                 .handle((slot, failure) -> {
                     ApiException error = failure == null ? null : ApiException.of(failure, replies.log());
                     if (error != null) {

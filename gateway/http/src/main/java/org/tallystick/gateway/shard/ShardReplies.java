@@ -22,7 +22,6 @@ import org.tallystick.gateway.http.PlainText;
 record ShardReplies(ShardDirectory directory, Consumer<String> log) {
     static final String MISSING = "missingShards";
     static final String MISSING_HEADER = "Tally-Missing-Shards";
-    static final String PARTIAL = "partial";
 
     /** These hold for the whole request, whichever shard finds them. */
     private static final Set<String> DECISIVE = Set.of("REPLAYED", "OTHER_HISTORY");

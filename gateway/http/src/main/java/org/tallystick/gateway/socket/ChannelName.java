@@ -50,6 +50,9 @@ record ChannelName(ChannelKind kind, int assetId, String ticker, Timescale inter
             throw ApiException.badValue(
                     "account", "the channel " + text + " is not for one account: leave out account");
         }
+        if (kind != ChannelKind.CANDLES && request.hasNonNull("interval")) {
+            throw ApiException.badValue("interval", "the channel " + text + " has no intervals: leave out interval");
+        }
         ShardFeeds.Listing listing =
                 kind.isOfAsset() ? tickers.apply(required(request, "asset")) : new ShardFeeds.Listing(0, 0, null);
         return new ChannelName(

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
@@ -17,8 +19,12 @@ import org.tallystick.gateway.market.Sparse;
 /** One client's requests and subscriptions. Only the hub's thread uses it. */
 abstract class Subscriber {
     private static final int WRITE_BYTES = 1 << 20;
-    static final Set<String> FIELDS = Set.of(
-            "op", "id", "channel", "asset", "interval", "account", "resume", "history", "playing", "speed", "seek");
+    private static final List<String> SUBSCRIPTION_FIELDS =
+            List.of("channel", "asset", "interval", "account", "resume", "history");
+    private static final List<String> REPLAY_FIELDS = List.of("playing", "speed", "seek");
+    static final Set<String> FIELDS = Stream.of(List.of("op", "id"), SUBSCRIPTION_FIELDS, REPLAY_FIELDS)
+            .flatMap(List::stream)
+            .collect(Collectors.toUnmodifiableSet());
 
     final SocketLink link;
     final Caller caller;
@@ -129,6 +135,11 @@ abstract class Subscriber {
                                 + String.join(", ", new TreeSet<>(fields)));
             }
         });
+        for (String field : "replay".equals(op) ? SUBSCRIPTION_FIELDS : REPLAY_FIELDS) {
+            if (request.hasNonNull(field)) {
+                throw ApiException.badValue(field, "the op " + ApiException.quote(op) + " does not take " + field);
+            }
+        }
         return switch (op) {
             case "subscribe" -> subscribe(request);
             case "unsubscribe" -> unsubscribe(request);

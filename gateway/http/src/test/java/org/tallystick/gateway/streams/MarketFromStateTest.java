@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.store.Timescale;
 import org.tallystick.client.EventsPurgedException;
+import org.tallystick.client.market.KeptOrders;
 import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.EngineTime;
@@ -50,6 +52,7 @@ import org.tallystick.gateway.market.Sparse;
 import org.tallystick.gateway.socket.SocketLimits;
 import org.tallystick.testing.Damage;
 import org.tallystick.testing.Seeded;
+import org.tallystick.testing.WebClient;
 
 /** A market and a store that begin with a snapshot, beside ones that have read every event. */
 @Tag("slow")
@@ -322,7 +325,7 @@ final class MarketFromStateTest {
 
     private static String fills(MarketState market, OrderInfo order) {
         List<OwnFill> fills = market.fills(order);
-        return fills == null
+        return order.trades() > KeptOrders.FIRST_TRADES
                 ? ""
                 : fills.stream()
                         .map(fill -> market.marked(fill.json(), fill.trade()))
@@ -445,6 +448,18 @@ final class MarketFromStateTest {
         return new HistoryStore(folder, origin, new HistoryStore.Limits(keep, RowStore.CACHE_MB), log::add);
     }
 
+    private static void assertRejectsShortCsv(StreamServer server, String keptFrom) {
+        WebClient user = new WebClient(URI.create("http://" + server.address().getAuthority()));
+        assertEquals(
+                "410 HISTORY_NOT_KEPT from", user.get(TRADES + "?format=csv").error());
+        assertEquals(
+                "410 HISTORY_NOT_KEPT from",
+                user.get(TRADES + "?format=csv&order=asc&limit=1").error());
+        for (String query : List.of("partial=true", "from=" + keptFrom, "limit=1")) {
+            assertEquals(200, user.text("GET", TRADES + "?format=csv&" + query).statusCode(), query);
+        }
+    }
+
     @Test
     void shouldDeleteOldRowsButThoseOfOrdersThatLivedOn() throws Exception {
         EngineDay day = EngineDay.empty();
@@ -476,6 +491,8 @@ final class MarketFromStateTest {
                     0,
                     server.get("/assets/ELM/data/priceHistory").get("candles").size(),
                     "the day is not whole");
+
+            assertRejectsShortCsv(server, trades.at("/keptFrom/time").asText());
 
             OrderInfo lived = server.history.orderByClientId(1, 0, "long");
             assertEquals(
