@@ -54,6 +54,9 @@ public final class PositionsCommand extends AboutAccounts {
             description = "Only open futures and perpetuals, without realized profit. Any key may ask for these.")
     private boolean onlyDerivatives;
 
+    /** Why the list lacks positions that the key may read; null if it has them. */
+    private CommandFailure shortage;
+
     private final List<JsonFields> rows = new ArrayList<>();
     private final List<List<String>> lines = new ArrayList<>();
 
@@ -66,6 +69,7 @@ public final class PositionsCommand extends AboutAccounts {
     protected int run() {
         rows.clear();
         lines.clear();
+        shortage = null;
         List<NameDirectory.Account> accounts = accounts();
         List<NameDirectory.Account> listed = accounts.isEmpty() || onlyDerivatives ? accounts : addFromFeed(accounts);
         if (!listed.isEmpty()) {
@@ -77,14 +81,16 @@ public final class PositionsCommand extends AboutAccounts {
             }
         }
         if (isJson()) {
-            return print(new JsonFields().put("positions", List.copyOf(rows)));
+            JsonFields json = new JsonFields().put("positions", List.copyOf(rows));
+            return shortage == null ? print(json) : fail(json, shortage);
         }
         int columns = lines.stream().mapToInt(List::size).max().orElse(HEADINGS_WITHOUT_MARGIN);
         TextTable table = new TextTable(HEADINGS.subList(0, columns).toArray(String[]::new));
         lines.forEach(line -> table.row(Stream.concat(line.stream(), Stream.generate(() -> "-"))
                 .limit(columns)
                 .toArray()));
-        return print(table, "no positions", "account", "symbol");
+        int exitCode = print(table, "no positions", "account", "symbol");
+        return shortage == null ? exitCode : fail(new JsonFields(), shortage);
     }
 
     /** Returns the accounts that the key may not read in a feed, and for which the lists have data. */
@@ -111,11 +117,12 @@ public final class PositionsCommand extends AboutAccounts {
                     || directory().cleared().values().stream().noneMatch(ClearedInstrument::isDerivative)) {
                 throw e;
             }
+            String lack = "only open derivatives are shown: " + e.getMessage();
             if (e.isUnavailable()) {
-                throw e.saying(
-                        e.getMessage() + "\nWith --derivatives, the open derivatives are listed without a feed.");
+                shortage = e.saying(lack + "\nAdd --derivatives if these are enough.");
+            } else {
+                warn(lack);
             }
-            warn("only open derivatives are shown: " + e.getMessage());
             return accounts;
         }
     }

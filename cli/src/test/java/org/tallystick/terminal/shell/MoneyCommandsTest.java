@@ -260,7 +260,8 @@ final class MoneyCommandsTest {
                 .done();
         Typed positions = Typed.alone("account positions --json --timeout 3 --cluster " + seat.cluster.folder() + tom);
         assertEquals("114.5", positions.text("/positions/0/liquidationPrice"), positions::toString);
-        assertTrue(positions.err().contains("no feed process answers"), positions::toString);
+        positions.fails(FAILED, "no feed process answers", "--derivatives");
+        seat.type("account positions --derivatives" + tom).says("OIL");
         seat.type("account balances" + tom).says("50.00");
         seat.type("money books" + tom).fails(FAILED, "account balances");
         seat.type("sell 1 OIL at 110 reduce-only" + tom).fails(FAILED, "The position of TOM in OIL is -5.");
