@@ -121,7 +121,9 @@ async function loadDefinitions() {
   if (loadingFor === mine) return;
   loadingFor = mine;
   const count = mine.size;
-  const assets = await read("/assets/all?partial=true", () => mine === tickers).catch((error) => problem(error.message));
+  const assets = await read("/assets/all?partial=true", () => mine === tickers).catch((error) =>
+    problem(error.message),
+  );
   if (!assets) return;
   for (const asset of assets) if (hasShards() || tickers.has(asset.assetID)) define(asset);
   selectAny();

@@ -32,7 +32,12 @@ export class PagedList {
   }
 
   #pathOf(cursor, more) {
-    const query = Object.entries({ ...this.query, ...more, partial: true, [this.isRanking ? "after" : "before"]: cursor });
+    const query = Object.entries({
+      ...this.query,
+      ...more,
+      partial: true,
+      [this.isRanking ? "after" : "before"]: cursor,
+    });
     return `${this.path}?${new URLSearchParams(query.filter(([, value]) => value))}`;
   }
 
