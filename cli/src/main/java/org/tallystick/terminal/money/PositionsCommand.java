@@ -54,9 +54,6 @@ public final class PositionsCommand extends AboutAccounts {
             description = "Only open futures and perpetuals, without realized profit. Any key may ask for these.")
     private boolean onlyDerivatives;
 
-    /** Why the list lacks positions that the key may read; null if it has them. */
-    private CommandFailure shortage;
-
     private final List<JsonFields> rows = new ArrayList<>();
     private final List<List<String>> lines = new ArrayList<>();
 
@@ -69,9 +66,10 @@ public final class PositionsCommand extends AboutAccounts {
     protected int run() {
         rows.clear();
         lines.clear();
-        shortage = null;
+        List<CommandFailure> gaps = new ArrayList<>();
         List<NameDirectory.Account> accounts = accounts();
-        List<NameDirectory.Account> listed = accounts.isEmpty() || onlyDerivatives ? accounts : addFromFeed(accounts);
+        List<NameDirectory.Account> listed =
+                accounts.isEmpty() || onlyDerivatives ? accounts : addFromFeed(accounts, gaps);
         if (!listed.isEmpty()) {
             LedgerView ledger = ledger(listed);
             for (NameDirectory.Account account : listed) {
@@ -82,7 +80,7 @@ public final class PositionsCommand extends AboutAccounts {
         }
         if (isJson()) {
             JsonFields json = new JsonFields().put("positions", List.copyOf(rows));
-            return shortage == null ? print(json) : fail(json, shortage);
+            return gaps.isEmpty() ? print(json) : fail(json, gaps.get(0));
         }
         int columns = lines.stream().mapToInt(List::size).max().orElse(HEADINGS_WITHOUT_MARGIN);
         TextTable table = new TextTable(HEADINGS.subList(0, columns).toArray(String[]::new));
@@ -90,11 +88,11 @@ public final class PositionsCommand extends AboutAccounts {
                 .limit(columns)
                 .toArray()));
         int exitCode = print(table, "no positions", "account", "symbol");
-        return shortage == null ? exitCode : fail(new JsonFields(), shortage);
+        return gaps.isEmpty() ? exitCode : fail(new JsonFields(), gaps.get(0));
     }
 
-    /** Returns the accounts that the key may not read in a feed, and for which the lists have data. */
-    private List<NameDirectory.Account> addFromFeed(List<NameDirectory.Account> accounts) {
+    /** Returns the accounts that the key may not read in a feed, and for which the lists have data. An unavailable feed adds to the gaps. */
+    private List<NameDirectory.Account> addFromFeed(List<NameDirectory.Account> accounts, List<CommandFailure> gaps) {
         int ownId = directory().self().id();
         MarketFeed whole =
                 desk().isThroughGateway() && accounts.stream().anyMatch(each -> each.participantId() != ownId)
@@ -119,7 +117,7 @@ public final class PositionsCommand extends AboutAccounts {
             }
             String lack = "only open derivatives are shown: " + e.getMessage();
             if (e.isUnavailable()) {
-                shortage = e.saying(lack + "\nAdd --derivatives if these are enough.");
+                gaps.add(e.saying(lack + "\nAdd --derivatives if these are enough."));
             } else {
                 warn(lack);
             }
