@@ -3,6 +3,7 @@ package org.tallystick.terminal.desk;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -133,6 +134,9 @@ public final class TerminalSession implements AutoCloseable {
         participant = name;
         inbox = new Inbox();
         connection = desks.interruptibly(() -> exchange.connect(name, inbox));
+        // The answer must still arrive in time if the feed process is down.
+        connection.recoveryTimeout(
+                Collections.min(List.of(timeout.dividedBy(2), ExchangeConnection.DEFAULT_RECOVERY_TIMEOUT)));
         session = connection.openSession(SessionConfig.of(name, lease == null ? sharedName : lease.name()), inbox);
         // Each command has a time-out of its own, which read() keeps.
         requests = new RequestClient(session, SessionConfig.UNLIMITED, SystemNanoClock.INSTANCE);

@@ -20,6 +20,7 @@ import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.QuantityMeaning;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskDirectory;
@@ -409,10 +410,14 @@ final class LiveOrderCommands {
                         RejectReason.UNKNOWN_ORDER,
                         desk().participant() + " has never had an order " + name + ". See 'tally order open'.");
             }
-            if (reports.get(0).execType() != ExecType.NEW && reports.get(0).execType() != ExecType.REJECTED) {
-                warn("the order has more reports than a feed process returns, so its oldest fills are left out");
+            int exitCode = tell(reports, List.of(), report -> true);
+            ExecutionReportDecoder oldest = reports.get(0);
+            if (oldest.cumQty() > (oldest.execType() == ExecType.TRADE ? oldest.lastQty() : 0)) {
+                warn("the oldest fills are missing, because a feed process does not return that many reports."
+                        + " An operator finds them with 'tally log order'");
+                return ExitCodes.FAILED;
             }
-            return tell(reports, List.of(), report -> true);
+            return exitCode;
         }
 
         private List<ExecutionReportDecoder> fromEvents(Predicate<ExecutionReportDecoder> isNamed) {

@@ -95,7 +95,7 @@ final class NewOrderCommands {
                     !phrase.needsNamedAccount() || !account.name().isEmpty(),
                     "The anonymous account has no self-trade prevention: add --self-trade-group 1, or use a named --account");
             if (isPreview) {
-                return preview(OrderPreview.of(desk(), phrase, instrument, account));
+                return preview(OrderPreview.of(desk(), phrase, instrument, account, err()));
             }
             RequestOutcome answer =
                     desk().request(order.account(account.id())::send, () -> "order status cl=" + order.clOrdId());

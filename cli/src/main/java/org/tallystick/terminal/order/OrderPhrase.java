@@ -148,6 +148,11 @@ final class OrderPhrase {
         return first.terms.get(AT);
     }
 
+    /** Whether the first order is a market order that trades at once. */
+    boolean isMarket() {
+        return has(MARKET) && trigger() == null && !has("at-the-opening") && !has("at-the-close");
+    }
+
     /** The price that the first order waits for, or null. */
     String trigger() {
         return among(first, TRIGGERS).stream().map(first.terms::get).findFirst().orElse(null);

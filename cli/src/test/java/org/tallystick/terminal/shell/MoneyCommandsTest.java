@@ -234,6 +234,11 @@ final class MoneyCommandsTest {
         seat.type("participant limit SAM position 3 --symbol ETH-EUR").fails(FAILED, "not a future or a perpetual");
         seat.type("buy 2 ETH-EUR at 10 --as SAM --preview").says("20.20 EUR", "79.80 EUR");
         seat.type("buy 10 ETH-EUR at 10 --as SAM --preview").fails(FAILED, "lacks 1.00 EUR");
+        seat.type("sell 2 ETH-EUR at 10.50 id far --as MAKER").done();
+        seat.type("buy 6 ETH-EUR market --as SAM --preview")
+                .says("at 10.50, an estimate from the book", "60.50 EUR", "0.61 EUR");
+        seat.type("buy 9 ETH-EUR market limit 10.20 --as SAM --preview").says("buy 5 ", "offers no more", "50.00 EUR");
+        seat.type("cancel far --as MAKER").done();
         seat.type("sell 1 ETH-EUR at 11 --as SAM").fails(FAILED, "lacks 1.000000 ETH");
         seat.type("buy 2 ETH-EUR at 10 --as SAM").says("bought 2 at 10.00, fee 0.20 EUR");
         seat.type("watch --once --symbol ETH-EUR --as MAKER").says("sold 2 at 10.00, rebate 0.02 EUR");

@@ -118,7 +118,8 @@ public final class ExchangeLink extends CommandLink implements RequestAuthentica
         takeovers = config.exchange().takeovers();
         lease = config.exchange().leaseSession(SESSION_PREFIX);
         try {
-            connection = config.exchange().connect(principal, new News());
+            // A participant's responses wait behind its missing reports, so a history gets little time.
+            connection = config.exchange().connect(principal, new News()).recoveryTimeout(Duration.ofSeconds(1));
         } catch (RuntimeException e) {
             lease.close();
             throw e;
