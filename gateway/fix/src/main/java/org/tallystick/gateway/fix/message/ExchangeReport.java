@@ -50,6 +50,9 @@ public final class ExchangeReport implements Outgoing {
     /** Of a {@code BusinessMessageReject}: the request, if this connection has sent it. */
     Message rejectedRequest;
 
+    /** Whether {@link RecentOrders} holds it for its live order, after the session has dropped it. */
+    boolean isHeld;
+
     /** Of a {@code MassQuoteReport}: what the gateway has left out of the command; null for nothing. */
     RejectedSides rejectedSides;
 

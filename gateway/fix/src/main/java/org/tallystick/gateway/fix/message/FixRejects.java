@@ -289,6 +289,17 @@ public final class FixRejects {
                 .add(Text.FIELD, text);
     }
 
+    /** What a resend has in place of the response to a request for a list. */
+    public static FixBody notResent(Message request) {
+        String type = FixFields.typeOf(request);
+        return of(
+                type,
+                0,
+                echo(request, idTagOf(type)),
+                RejectReason.HISTORY_LOST,
+                "HISTORY_LOST: a list is not resent; ask again");
+    }
+
     /** The response to a cancel of all quotes that finds none. */
     public static FixBody noQuotes(Message request) {
         return ResponseLevel.of(request)

@@ -49,6 +49,10 @@ public final class FixValues {
         };
     }
 
+    public static boolean isShortSale(FieldMap request) {
+        return SELL_SHORT.equals(FixFields.get(request, FixFields.SIDE));
+    }
+
     static long price(FieldMap request, int tag, Tradable security) {
         return decimal(request, tag, security.priceDecimals(), RejectReason.PRICE_OFF_TICK);
     }

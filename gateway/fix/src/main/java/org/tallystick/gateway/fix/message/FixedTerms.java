@@ -1,6 +1,7 @@
 package org.tallystick.gateway.fix.message;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
@@ -11,6 +12,7 @@ import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TrailUnit;
 import quickfix.FieldMap;
 import quickfix.field.ExpireDate;
+import quickfix.field.PositionEffect;
 
 /**
  * The order attributes that a replace may restate, but cannot change. The exchange never sees them, so the gateway
@@ -26,10 +28,13 @@ final class FixedTerms {
 
     private FixedTerms() {}
 
-    /** Rejects a replace that states a value different from the order's. */
-    static void check(FieldMap request, ExecutionReportDecoder order, Tradable security, ExpiryDates dates) {
+    /** Rejects a replace that states a value different from the order's. {@code closes} asks for a reduce-only order. */
+    static void check(
+            FieldMap request, ExecutionReportDecoder order, Tradable security, boolean closes, ExpiryDates dates) {
         FixOrderType type = ReportWriter.typeOf(order);
         require(FixValues.side(request) == order.side(), FixFields.SIDE);
+        require(FixValues.isShortSale(request) == order.flags().shortSale(), FixFields.SIDE);
+        require(!closes || order.flags().reduceOnly(), PositionEffect.FIELD);
         require(type.isRestatedBy(FixFields.get(request, FixFields.ORD_TYPE)), FixFields.ORD_TYPE);
         if (request.isSetField(FixFields.TIME_IN_FORCE) || FixOrderType.isOnClose(request)) {
             require(NewOrders.timeInForce(request) == order.timeInForce(), FixFields.TIME_IN_FORCE);
@@ -41,6 +46,9 @@ final class FixedTerms {
                     expiryNs == FixValues.endOfDay(FixValues.date(request, ExpireDate.FIELD))
                             || expiryNs == dates.endNs(request),
                     ExpireDate.FIELD);
+        } else if (request.isSetField(ExpireDate.FIELD)) {
+            TagCheck.requireExpiryDate(
+                    request, String.valueOf((char) order.timeInForce().value()));
         }
         if (request.isSetField(FixFields.EXEC_INST)) {
             require(hasInstructions(order, type, NewOrders.instructionsOf(request)), FixFields.EXEC_INST);
@@ -48,8 +56,9 @@ final class FixedTerms {
         requireFlag(request, FixFields.TRIGGER_ON_MARK, order.flags().onMark());
         requireFlag(request, FixFields.MMP, order.flags().mmp());
         requireFlag(request, FixFields.KEEP_ON_DISCONNECT, order.flags().keepOnDisconnect());
-        if (request.isSetField(FixFields.PEG_OFFSET) && type != FixOrderType.IF_TOUCHED) {
-            require(hasOffset(request, order, security), FixFields.PEG_OFFSET);
+        if (request.isSetField(FixFields.PEG_OFFSET)) {
+            NewOrders.requireOffsetUnit(request, order.ordType() == OrdType.TRAILING_STOP);
+            require(type == FixOrderType.IF_TOUCHED || hasOffset(request, order, security), FixFields.PEG_OFFSET);
         }
         TaggedTerms tagged = new TaggedTerms().read(order);
         for (FixFields.PlainField field : PLAIN) {
@@ -59,10 +68,20 @@ final class FixedTerms {
                 // The exchange drops a display quantity that hides nothing.
                 boolean showsAll = field.tag() == FixFields.MAX_FLOOR
                         && value == FixValues.ABSENT
-                        && stated >= FixValues.quantity(request, FixFields.ORDER_QTY, security);
-                require(stated == value || showsAll, field.tag());
+                        && stated >= newQuantity(request, order, security);
+                // Reports have milliseconds.
+                boolean isAsReported = field.tag() == FixFields.EXPIRE_TIME
+                        && value != FixValues.ABSENT
+                        && stated == TimeUnit.MILLISECONDS.toNanos(TimeUnit.NANOSECONDS.toMillis(value));
+                require(stated == value || showsAll || isAsReported, field.tag());
             }
         }
+    }
+
+    private static long newQuantity(FieldMap request, ExecutionReportDecoder order, Tradable security) {
+        return request.isSetField(FixFields.ORDER_QTY)
+                ? FixValues.quantity(request, FixFields.ORDER_QTY, security)
+                : order.orderQty();
     }
 
     /** A replace may leave out reduce-only, which a bracket's leg has without stating it. */

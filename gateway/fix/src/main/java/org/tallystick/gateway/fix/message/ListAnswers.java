@@ -77,6 +77,9 @@ public final class ListAnswers {
         if (type != SecurityListRequestType.SYMBOL && type != SecurityListRequestType.ALL_SECURITIES) {
             return List.of(securityList(request, id, SecurityRequestResult.INVALID_OR_UNSUPPORTED_REQUEST));
         }
+        if (type == SecurityListRequestType.ALL_SECURITIES) {
+            TagCheck.requireNoInstrument(request, reference, "SecurityListRequestType(559) 0");
+        }
         String symbol = type == SecurityListRequestType.SYMBOL ? FixFields.get(request, FixFields.SYMBOL) : null;
         List<Tradable> all = reference.securities().stream()
                 .filter(each -> symbol == null || symbol.equals(each.symbol()))

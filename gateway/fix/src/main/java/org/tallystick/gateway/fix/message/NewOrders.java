@@ -1,5 +1,6 @@
 package org.tallystick.gateway.fix.message;
 
+import java.math.BigInteger;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.tallystick.client.order.OrderBuilder;
@@ -48,6 +49,33 @@ final class NewOrders {
         return mayBeFiller && isZero(order, tag);
     }
 
+    /** Price(44) or StopPx(99); absent if the tag is missing or {@linkplain #isFiller holds a filler}. */
+    static long price(FieldMap order, int tag, Tradable security) {
+        return isFiller(order, tag, security) ? FixValues.ABSENT : FixValues.price(order, tag, security);
+    }
+
+    static boolean isToClose(FieldMap order) {
+        return "C".equals(FixFields.get(order, PositionEffect.FIELD));
+    }
+
+    /** The limit that the replace of a limit-if-touched order states, by Price(44) or by its distance from the stop price. */
+    static long limitIfTouched(FieldMap replace, Tradable security, long stop, long limit) {
+        long ticks = offsetOf(replace, security);
+        if (ticks == FixValues.ABSENT || ticks == 0 && limit != FixValues.ABSENT) {
+            return limit;
+        }
+        BigInteger stated = BigInteger.valueOf(ticks)
+                .multiply(BigInteger.valueOf(security.tickSize()))
+                .add(BigInteger.valueOf(stop));
+        if (stop == FixValues.ABSENT
+                || stated.abs().bitLength() >= Long.SIZE
+                || limit != FixValues.ABSENT && limit != stated.longValue()) {
+            throw new RefusedRequestException(
+                    RejectReason.BAD_VALUE, "StopPx(99) plus PegOffsetValue(211) must be the order's Price(44)");
+        }
+        return stated.longValue();
+    }
+
     static List<String> instructionsOf(FieldMap order) {
         String execInst = FixFields.get(order, FixFields.EXEC_INST);
         return execInst == null ? List.of() : List.of(execInst.split(" "));
@@ -63,7 +91,7 @@ final class NewOrders {
         builder.text(FixValues.id(order, FixFields.CL_ORD_ID));
         if (side == Side.BUY) {
             builder.buy(0);
-        } else if (FixValues.SELL_SHORT.equals(FixFields.get(order, FixFields.SIDE))) {
+        } else if (FixValues.isShortSale(order)) {
             builder.sellShort(0);
         } else {
             builder.sell(0);
@@ -105,7 +133,7 @@ final class NewOrders {
         boolean isStated = instructionsOf(leg).contains(REDUCE_ONLY)
                 || String.valueOf(PositionEffect.OPEN).equals(FixFields.get(leg, PositionEffect.FIELD));
         if (mayBeReduceOnly && !isStated) {
-            if (instructionsOf(entry).contains(REDUCE_ONLY)) {
+            if (instructionsOf(entry).contains(REDUCE_ONLY) || isToClose(entry)) {
                 throw new RefusedRequestException(
                         RejectReason.BAD_BRACKET,
                         "a leg of a reduce-only entry opens the position again, so it needs PositionEffect(77) O");
@@ -139,14 +167,20 @@ final class NewOrders {
         }
     }
 
-    private static void offset(FieldMap order, FixOrderType type, Side side, Tradable security, OrderBuilder builder) {
+    /** Checks PegOffsetType(836), and returns whether it states basis points. */
+    static boolean requireOffsetUnit(FieldMap order, boolean isTrailing) {
         String unit = FixFields.get(order, FixFields.PEG_OFFSET_TYPE, AS_PRICE);
-        boolean isTrailing = type.ordType(side) == OrdType.TRAILING_STOP;
         boolean isInBasisPoints = isTrailing && IN_BASIS_POINTS.equals(unit);
         if (!isInBasisPoints && !AS_PRICE.equals(unit) && !IN_TICKS.equals(unit)) {
             throw new RefusedRequestException(
                     RejectReason.UNSUPPORTED, "PegOffsetType(836) must be 0 or 2, or 1 for a trailing stop");
         }
+        return isInBasisPoints;
+    }
+
+    private static void offset(FieldMap order, FixOrderType type, Side side, Tradable security, OrderBuilder builder) {
+        boolean isTrailing = type.ordType(side) == OrdType.TRAILING_STOP;
+        boolean isInBasisPoints = requireOffsetUnit(order, isTrailing);
         long offset = offsetOf(order, security);
         if (isTrailing) {
             // Engines disagree on the sign, and the side says where the stop lies.

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.order.ChangeBuilder;
@@ -24,7 +23,9 @@ import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.schema.FieldDefinition;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.ContingencyType;
+import org.tallystick.codecs.types.OrderTermsDecoder;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.Standing;
 import quickfix.FieldMap;
 import quickfix.Group;
 import quickfix.Message;
@@ -35,7 +36,6 @@ import quickfix.field.MsgSeqNum;
 import quickfix.field.NoOrders;
 import quickfix.field.OrdStatusReqID;
 import quickfix.field.OrderID;
-import quickfix.field.OrigClOrdID;
 import quickfix.field.QuoteCancelType;
 import quickfix.field.QuoteID;
 import quickfix.field.TotNoOrders;
@@ -79,16 +79,12 @@ public final class OrderCommands {
         return reference.accountId(participantId, FixFields.get(request, Account.FIELD));
     }
 
-    private int account(FieldMap request, ExecutionReportDecoder known) {
-        return known == null || request.isSetField(Account.FIELD) ? account(request) : known.accountId();
-    }
-
     /** The numeric client order id may be absent, here and for lists. */
     public long newOrder(Message request, long clOrdId, ExpiryDates dates) {
         Tradable security = reference.security(request);
         TagCheck.require(request, reference);
         OrderBuilder builder = session.order(security.id()).id(clOrdId).account(account(request));
-        NewOrders.read(request, security, reference.names.rules(), dates, builder);
+        read(request, security, dates, builder);
         return send(request, FixFields.CL_ORD_ID, builder::send);
     }
 
@@ -119,12 +115,24 @@ public final class OrderCommands {
             builder.id(firstId == FixValues.ABSENT ? firstId : firstId + orders.indexOf(order));
             inherit(orders.get(0), security, builder);
             inherit(request, security, builder);
-            NewOrders.read(order, security, reference.names.rules(), dates, builder);
+            read(order, security, dates, builder);
             if (isBracket && orders.indexOf(order) > 0) {
                 NewOrders.completeLeg(order, orders.get(0), mayRestReduceOnly(security), builder);
             }
         }
         return send(request, ListID.FIELD, builder::send);
+    }
+
+    private void read(FieldMap order, Tradable security, ExpiryDates dates, OrderBuilder builder) {
+        NewOrders.read(order, security, reference.names.rules(), dates, builder);
+        if (closes(order, security)) {
+            builder.reduceOnly();
+        }
+    }
+
+    /** In a derivative, PositionEffect(77) C must not open a position. */
+    private boolean closes(FieldMap order, Tradable security) {
+        return NewOrders.isToClose(order) && mayRestReduceOnly(security);
     }
 
     private boolean mayRestReduceOnly(Tradable security) {
@@ -140,87 +148,82 @@ public final class OrderCommands {
         }
     }
 
-    public long cancel(Message request) {
-        return send(request, FixFields.CL_ORD_ID, name(request, OrigClOrdID.FIELD)::cancel);
+    /** Whether the account of a request is known without a report of its order. */
+    public boolean statesAccount(Message request) {
+        return request.isSetField(Account.FIELD) || reference.hasOneAccount(participantId);
+    }
+
+    /** Reads how a cancel, replace or status request names its order, and checks its other tags. */
+    public NamedOrder named(Message request, int clOrdIdTag) {
+        NamedOrder named = new NamedOrder(request, clOrdIdTag, reference, recent, participantId);
+        TagCheck.require(request, reference);
+        return named;
+    }
+
+    /** The order is null if it is not known. */
+    public long cancel(NamedOrder named, ExecutionReportDecoder order) {
+        if (order != null) {
+            named.requireDescribes(order);
+        }
+        return send(named.request, FixFields.CL_ORD_ID, named.begin(session, order, false)::cancel);
     }
 
     public long status(Message request) {
-        return send(request, OrdStatusReqID.FIELD, name(request, FixFields.CL_ORD_ID)::status);
+        NamedOrder named = named(request, FixFields.CL_ORD_ID);
+        ExecutionReportDecoder order = named.known == null ? null : named.known.execution();
+        return send(request, OrdStatusReqID.FIELD, named.begin(session, order, false)::status);
     }
 
-    /** {@code bustedQty} is what the exchange counts as filled, and the client no longer does. */
-    public long replace(Message request, long bustedQty, ExpiryDates dates) {
-        Tradable security = security(request, OrigClOrdID.FIELD);
-        TagCheck.require(request, reference);
-        ExecutionReportDecoder known = known(request, OrigClOrdID.FIELD);
-        long stop = NewOrders.isFiller(request, FixFields.STOP_PX, security)
-                ? FixValues.ABSENT
-                : FixValues.price(request, FixFields.STOP_PX, security);
-        long limit = NewOrders.isFiller(request, FixFields.PRICE, security)
-                ? FixValues.ABSENT
-                : FixValues.price(request, FixFields.PRICE, security);
-        if (known != null && known.leavesQty() > 0 && known.instrumentId() == security.id()) {
-            FixedTerms.check(request, known, security, dates);
-            // FIX restates all order attributes, and the exchange rejects a stop price for an order that was triggered.
-            stop = known.terms() != null && known.terms().stopPx() == stop ? FixValues.ABSENT : stop;
+    /** Whether a replace has the values of an order in all attributes that it cannot change. */
+    public boolean isRestated(NamedOrder named, ExecutionReportDecoder order, ExpiryDates dates) {
+        try {
+            requireRestated(named, order, dates);
+            return true;
+        } catch (RefusedRequestException e) {
+            return false;
         }
-        long total = FixValues.quantity(request, FixFields.ORDER_QTY, security);
-        ChangeBuilder change = name(request, OrigClOrdID.FIELD)
+    }
+
+    private void requireRestated(NamedOrder named, ExecutionReportDecoder order, ExpiryDates dates) {
+        FixedTerms.check(named.request, order, named.security, closes(named.request, named.security), dates);
+        named.requireDescribes(order);
+    }
+
+    /** Replaces a live order. {@code bustedQty} is what the exchange counts as filled, and the client no longer does. */
+    public long replace(NamedOrder named, ExecutionReportDecoder order, long bustedQty, ExpiryDates dates) {
+        requireRestated(named, order, dates);
+        return replace(named, order, bustedQty);
+    }
+
+    /** Replaces an order that has ended, or that has no attribute which the request could contradict. */
+    public long replaceUnlisted(NamedOrder named) {
+        return replace(named, named.known == null ? null : named.known.execution(), 0);
+    }
+
+    private long replace(NamedOrder named, ExecutionReportDecoder order, long bustedQty) {
+        Message request = named.request;
+        long stop = NewOrders.price(request, FixFields.STOP_PX, named.security);
+        long limit = NewOrders.price(request, FixFields.PRICE, named.security);
+        if (FixOrderType.IF_TOUCHED.code.equals(FixFields.get(request, FixFields.ORD_TYPE))) {
+            boolean keepsStop = stop == FixValues.ABSENT && order != null && order.terms() != null;
+            limit = NewOrders.limitIfTouched(
+                    request, named.security, keepsStop ? order.terms().stopPx() : stop, limit);
+        }
+        long total = FixValues.quantity(request, FixFields.ORDER_QTY, named.security);
+        ChangeBuilder change = named.begin(session, order, true)
                 .newText(FixValues.id(request, FixFields.CL_ORD_ID))
                 .limit(limit)
-                .stop(stop)
+                .stop(wasTriggeredAt(order, stop) ? FixValues.ABSENT : stop)
                 .total(total > 0 ? total + Math.min(bustedQty, Long.MAX_VALUE - total) : total);
         return send(request, FixFields.CL_ORD_ID, change::replace);
     }
 
-    /** The instrument of the order that a replace names. */
-    public int replacedInstrument(Message request) {
-        return security(request, OrigClOrdID.FIELD).id();
-    }
-
-    /** Recognizes that order among others. */
-    public Predicate<ExecutionReportDecoder> replacedOrder(Message request) {
-        ExecutionReportDecoder known = known(request, OrigClOrdID.FIELD);
-        int accountId = account(request, known);
-        long orderId = known == null ? orderId(request, OrigClOrdID.FIELD) : known.orderId();
-        String id = FixFields.get(request, OrigClOrdID.FIELD);
-        return order -> order.accountId() == accountId
-                && (order.orderId() == orderId || RecentOrders.clOrdIdOf(order).equals(id));
-    }
-
-    private ExecutionReportDecoder known(FieldMap request, int tag) {
-        ExchangeReport report = recent.find(request, tag);
-        return report == null ? null : report.execution();
-    }
-
-    /** After a rename, a client still knows its live order by the symbol of the last report. */
-    private Tradable security(FieldMap request, int tag) {
-        ExchangeReport last = recent.find(request, tag);
-        Tradable reported =
-                last == null || last.labels() == null ? null : last.labels().security();
-        boolean isMeant = reported != null
-                && last.execution().leavesQty() > 0
-                && reported.tickSize() > 0
-                && reported.symbol().equals(FixFields.get(request, FixFields.SYMBOL));
-        if (!isMeant) {
-            return reference.security(request);
-        }
-        // The order may have outlived the tick of its last report.
-        Tradable listed = reference.security(reported.id());
-        return listed.id() == 0 ? reported : listed;
-    }
-
-    private ChangeBuilder name(Message request, int tag) {
-        ExecutionReportDecoder known = known(request, tag);
-        ChangeBuilder change = session.change(security(request, tag).id()).account(account(request, known));
-        long orderId = orderId(request, tag);
-        if (orderId > 0) {
-            return change.orderId(orderId);
-        }
-        // The side of a quote has no text id, and its reports show its number instead.
-        boolean hasOnlyNumber = known != null
-                && (known.terms() == null || known.terms().clOrdText().isEmpty());
-        return change.id(hasOnlyNumber ? known.clOrdId() : FixValues.ABSENT).text(FixValues.id(request, tag));
+    /** FIX restates all order attributes, and the exchange rejects a stop price for an order that was triggered. */
+    private static boolean wasTriggeredAt(ExecutionReportDecoder order, long stop) {
+        OrderTermsDecoder terms = order == null ? null : order.terms();
+        return terms != null
+                && terms.stopPx() == stop
+                && (terms.standing() == Standing.ACTIVE || terms.standing() == Standing.IN_AUCTION);
     }
 
     /** The OrderID(37) of a request that names its order by that; else not positive. */
@@ -235,9 +238,15 @@ public final class OrderCommands {
         }
         long number = FixFields.number(request.getHeader(), MsgSeqNum.FIELD);
         TagCheck.require(request, reference);
+        if (FixValues.isShortSale(request)) {
+            throw new RefusedRequestException(
+                    RejectReason.UNSUPPORTED, "a mass cancel cannot select short sales; Side(54) 2 cancels all sells");
+        }
         MassCancelBuilder cancel = session.cancelWhere().id(number).side(FixValues.side(request));
         if ("1".equals(type)) {
             cancel.instrument(reference.security(request).id());
+        } else {
+            TagCheck.requireNoInstrument(request, reference, "MassCancelRequestType(530) 1");
         }
         if (request.isSetField(Account.FIELD)) {
             cancel.account(account(request));

@@ -3,6 +3,8 @@ package org.tallystick.gateway.fix.message;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -18,8 +20,14 @@ import quickfix.FieldMap;
 import quickfix.Message;
 import quickfix.field.MsgType;
 
-/** The last report of each order, and the requests of mass cancels, among the reports that a session still keeps. */
+/**
+ * The last report of each order, and the requests of mass cancels, among the reports that a session still keeps. It
+ * holds the last report of the session's own live orders for longer, so that a cancel or replace needs no lookup.
+ */
 public final class RecentOrders {
+    private static final int MOST_HELD = 65_536;
+    private static final int HELD_REPORT_BYTES = 800;
+
     public final BustedFills busts = new BustedFills();
     public final QuoteIds quotes = new QuoteIds();
 
@@ -32,11 +40,19 @@ public final class RecentOrders {
     /** Orders, cancels and replaces in flight, which the session's window limits. */
     private final Deque<Sent> unanswered = new ArrayDeque<>();
 
-    private record Sent(long clientSeq, Message request) {}
+    private int sessionId;
+    private int held;
+    private long mostHeld;
+    private long lastEventSeq;
+
+    /** The order of a report up to this event may have ended in a report that was lost. */
+    private long lossEventSeq;
+
+    private record Sent(long clientSeq, String clOrdId, Message request) {}
 
     /** An order without a text id goes by its number. */
     static String clOrdIdOf(ExecutionReportDecoder order) {
-        String text = order.terms() == null ? "" : order.terms().clOrdText();
+        String text = NamedOrder.textOf(order);
         return text.isEmpty() ? Long.toString(order.clOrdId()) : text;
     }
 
@@ -47,13 +63,21 @@ public final class RecentOrders {
 
     public void add(ExchangeReport report) {
         ExecutionReportDecoder order = report.execution();
+        lastEventSeq = Math.max(lastEventSeq, report.eventSeq());
         if (order != null && order.execType() == ExecType.REJECTED) {
             // A duplicate must not hide the order that has the id.
             byClOrdId.putIfAbsent(clOrdIdOf(order), report);
         } else if (order != null && (order.execType() != ExecType.ORDER_STATUS || find(order.orderId()) != null)) {
             // A status alone may be of another session's order, whose end this session would never learn of.
-            byClOrdId.put(clOrdIdOf(order), report);
-            byOrderId.put(order.orderId(), report);
+            ExchangeReport namesake = byClOrdId.put(clOrdIdOf(order), report);
+            ExchangeReport previous = byOrderId.put(order.orderId(), report);
+            if (previous != null && previous.isHeld) {
+                previous.isHeld = false;
+                held--;
+                if (!previous.equals(namesake)) {
+                    byClOrdId.remove(clOrdIdOf(previous.execution()), previous);
+                }
+            }
             if (cancelIdOf(report) != null) {
                 // FIX names an order by the last ClOrdID(11) that was accepted for it. It must not hide another order.
                 byClOrdId.putIfAbsent(cancelIdOf(report), report);
@@ -76,9 +100,20 @@ public final class RecentOrders {
     /** Keeps a request until its response. Returns the result of sending it. */
     public long onSent(Message request, long clientSeq) {
         if (clientSeq > 0) {
-            unanswered.add(new Sent(clientSeq, request));
+            unanswered.add(new Sent(clientSeq, FixFields.get(request, FixFields.CL_ORD_ID), request));
         }
         return clientSeq;
+    }
+
+    /** The last request with this ClOrdID(11) that has no response yet, or null. */
+    public Message unanswered(String clOrdId) {
+        for (Iterator<Sent> all = unanswered.descendingIterator(); all.hasNext(); ) {
+            Sent sent = all.next();
+            if (clOrdId.equals(sent.clOrdId)) {
+                return sent.request;
+            }
+        }
+        return null;
     }
 
     int unansweredCount() {
@@ -104,15 +139,57 @@ public final class RecentOrders {
         }
     }
 
+    /** The session no longer keeps this report. */
     public void remove(ExchangeReport report) {
         ExecutionReportDecoder order = report.execution();
-        if (order != null) {
-            byClOrdId.remove(clOrdIdOf(order), report);
-            byClOrdId.remove(cancelIdOf(report), report);
-            if (report.equals(byOrderId.get(order.orderId()))) {
-                byOrderId.remove(order.orderId());
+        if (order == null) {
+            return;
+        }
+        boolean isLast = report.equals(byOrderId.get(order.orderId()));
+        if (isLast && order.leavesQty() > 0 && mayHold(report)) {
+            held += report.isHeld ? 0 : 1;
+            report.isHeld = true;
+            return;
+        }
+        byClOrdId.remove(clOrdIdOf(order), report);
+        byClOrdId.remove(cancelIdOf(report), report);
+        if (isLast) {
+            byOrderId.remove(order.orderId());
+        }
+    }
+
+    /** The side of a quote ends without a report. */
+    private boolean mayHold(ExchangeReport report) {
+        return held < mostHeld
+                && report.eventSeq() > lossEventSeq
+                && report.isOrderOf(sessionId)
+                && !report.execution().flags().quote();
+    }
+
+    /** Holds the last reports of a session's live orders, in so much memory at most. */
+    public void holdLiveOrders(int ownSessionId, long mostBytes) {
+        sessionId = ownSessionId;
+        mostHeld = Math.min(MOST_HELD, mostBytes / HELD_REPORT_BYTES);
+        if (held > 2 * mostHeld) {
+            releaseAll();
+        }
+    }
+
+    public void onReportsLost() {
+        lossEventSeq = lastEventSeq;
+        releaseAll();
+        busts.onReportsLost();
+    }
+
+    private void releaseAll() {
+        byClOrdId.values().removeIf(report -> report.isHeld);
+        for (ExchangeReport report : List.copyOf(byOrderId.values())) {
+            if (report.isHeld) {
+                report.isHeld = false;
+                byOrderId.remove(report.orderId());
             }
         }
+        held = 0;
     }
 
     /** The last report that has this ClOrdID(11); null where none is kept. */

@@ -6,6 +6,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,6 +17,7 @@ import quickfix.Field;
 import quickfix.FieldMap;
 import quickfix.Group;
 import quickfix.Message;
+import quickfix.field.ExpireDate;
 import quickfix.field.MsgType;
 import quickfix.field.NoQuoteEntries;
 import quickfix.field.NoQuoteSets;
@@ -25,10 +27,16 @@ import quickfix.field.NoQuoteSets;
  * {@link TagRule}.
  */
 public final class TagCheck {
-    /** Only the tags that need a look. A cancel or status request names its order, so nothing else can change it. */
+    /** Only the tags that need a look. */
     private static final Map<String, Int2ObjectHashMap<TagRule>> RULES = Stream.of(
-                    "D E G q i Z AF AN x V e MM MG MZ".split(" "))
+                    "D E F G H q i Z AF AN x V e MM MG MZ".split(" "))
             .collect(Collectors.toMap(type -> type, TagCheck::conditionalRules));
+
+    private static final Set<String> NAMING_AN_ORDER =
+            Set.of(MsgType.ORDER_CANCEL_REQUEST, MsgType.ORDER_CANCEL_REPLACE_REQUEST, MsgType.ORDER_STATUS_REQUEST);
+
+    /** What engines that must send a Symbol(55) put there in a request for all instruments. */
+    private static final Set<String> PLACEHOLDERS = Set.of(FixFields.NO_SYMBOL, "N/A", "NA", "NONE", "*", "ALL", "ANY");
 
     private final ListedReference reference;
     private final String type;
@@ -61,7 +69,17 @@ public final class TagCheck {
         selects(request, reference, null);
     }
 
-    /** The same for the tags outside quote sets and entries. It returns the check for those. */
+    /** Rejects a request for all instruments that also names one. {@code remedy} is what selects an instrument. */
+    public static void requireNoInstrument(FieldMap request, ListedReference reference, String remedy) {
+        String symbol = FixFields.get(request, FixFields.SYMBOL, FixFields.NO_SYMBOL);
+        if (!PLACEHOLDERS.contains(symbol) || reference.lastIdOf(symbol) > 0) {
+            throw new RefusedRequestException(
+                    RejectReason.UNSUPPORTED,
+                    "the request is for all instruments, but has a Symbol(55); leave it out, or state " + remedy);
+        }
+    }
+
+    /** The same as {@link #require} for the tags outside quote sets and entries. It returns the check for those. */
     static TagCheck outsideQuotes(Message request, ListedReference reference) {
         TagCheck check = new TagCheck(request, reference, null);
         check.skipsQuotes = true;
@@ -113,7 +131,7 @@ public final class TagCheck {
                 throw unsupported(tag, ", except with a spot date: a later one names a forward");
             }
         } else if (rule == TagRule.EXPIRY_DATE) {
-            requireExpiryDate(fields, tag, value);
+            requireExpiryDate(fields, FixFields.get(fields, FixFields.TIME_IN_FORCE, "0"));
         } else if (rule.neutral.isEmpty()) {
             return describes(rule, fields, tag, named);
         } else if (rule.neutral.stream().noneMatch(each -> InstrumentFacts.areEqual(value, each))) {
@@ -135,15 +153,17 @@ public final class TagCheck {
         return security == null || reference.factsOf(security).agrees(rule, fields, tag, true);
     }
 
-    /** Null for a replace that has the symbol from before a rename. */
+    /** Null for a request about an order that has the symbol from before a rename. */
     private Tradable securityOf(FieldMap named) {
-        return MsgType.ORDER_CANCEL_REPLACE_REQUEST.equals(type)
+        return NAMING_AN_ORDER.contains(type)
                 ? reference.names.instruments().get(FixFields.get(named, FixFields.SYMBOL))
                 : reference.security(named);
     }
 
-    private static void requireExpiryDate(FieldMap order, int tag, String date) {
-        String timeInForce = FixFields.get(order, FixFields.TIME_IN_FORCE, "0");
+    /** Rejects an ExpireDate(432) that contradicts a value of TimeInForce(59), or the order's ExpireTime(126). */
+    static void requireExpiryDate(FieldMap order, String timeInForce) {
+        int tag = ExpireDate.FIELD;
+        String date = FixFields.get(order, tag);
         if ("1".equals(timeInForce) || "0".equals(timeInForce) && !isDateOf(date, Instant.now())) {
             throw unsupported(tag, " without TimeInForce(59) 6");
         }

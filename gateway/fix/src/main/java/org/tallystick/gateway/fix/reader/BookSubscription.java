@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.tallystick.client.market.LastTrade;
 import org.tallystick.client.market.MarketListener;
 import org.tallystick.client.market.ReplicaBook;
@@ -104,6 +106,19 @@ final class BookSubscription implements MarketListener {
                 .add(FixFields.SYMBOL, book.symbol())
                 .add(NoMDEntries.FIELD, bids.size() + offers.size() + statistics.size() + (last == null ? 0 : 1))
                 .add(all);
+    }
+
+    /** Whether a requested side of a book has more levels than the request gets. */
+    static boolean isDeeper(ReplicaBook book, Request request) {
+        return request.types.contains(BID) && hasMore(book.bestBid(), request.depth)
+                || request.types.contains(OFFER) && hasMore(book.bestAsk(), request.depth);
+    }
+
+    private static boolean hasMore(ReplicaLevel best, int depth) {
+        return Stream.iterate(best, Objects::nonNull, ReplicaLevel::next)
+                .skip(depth)
+                .findAny()
+                .isPresent();
     }
 
     private List<Level> levels(String type) {

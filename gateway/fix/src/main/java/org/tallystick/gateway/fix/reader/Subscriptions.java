@@ -230,7 +230,15 @@ public final class Subscriptions {
                     "a session follows " + MOST_INSTRUMENTS + " instruments and " + MOST_KEPT_LEVELS
                             + " levels at most; ask for a smaller MarketDepth(264)");
         }
-        return haveBooks(wanted) ? null : FixRejects.marketData(id, null, STALE);
+        if (!haveBooks(wanted)) {
+            return FixRejects.marketData(id, null, STALE);
+        }
+        boolean isCut = FixFields.number(message, MarketDepth.FIELD) == 0
+                && wanted.stream().map(market::book).anyMatch(book -> BookSubscription.isDeeper(book, request));
+        return isCut
+                ? FixRejects.marketData(
+                        id, "5", "the full book has more than " + MOST_LEVELS + " levels; state a MarketDepth(264)")
+                : null;
     }
 
     private int instruments() {

@@ -60,7 +60,8 @@ final class ExchangeAttachment implements SessionListener {
                 BUFFER_BYTES,
                 usual.retryAfter(),
                 usual.idleInterval(),
-                usual.maxAge());
+                // An order that the library gave up would have no report, and its MsgSeqNum(34) would pass as applied.
+                SessionConfig.UNLIMITED);
     }
 
     @Override

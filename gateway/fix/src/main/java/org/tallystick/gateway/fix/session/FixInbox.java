@@ -144,7 +144,7 @@ final class FixInbox implements FixProtocol.Listener {
         boolean isKept = MsgType.REJECT.equals(answer.type()) || MsgType.BUSINESS_MESSAGE_REJECT.equals(answer.type());
         hasLogout |= MsgType.LOGOUT.equals(answer.type());
         if (hasLogout && isOrderly.getAsBoolean()) {
-            line.add(Answers.of(period.askBefore(List.of(answer))));
+            line.add(Answers.of(period.askBefore(List.of(answer), line.isIdle())));
         } else {
             line.add(isKept ? new Reply(answer) : new Answers(1, () -> List.of(answer), isReset));
         }

@@ -1,6 +1,7 @@
 package org.tallystick.gateway.fix.session;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.keys.KeyRole;
@@ -15,6 +16,7 @@ import quickfix.field.NextExpectedMsgSeqNum;
 import quickfix.field.ResetSeqNumFlag;
 import quickfix.field.SenderCompID;
 import quickfix.field.SendingTime;
+import quickfix.field.TestMessageIndicator;
 
 /**
  * A Logon whose credential is proved, and what it asks for.
@@ -36,6 +38,14 @@ record FixLogon(
 
     private static final int MOST_NAME_LENGTH = MessageLimits.MAX_NAME_LENGTH - READING.length() - 1;
     private static final int MOST_HEARTBEAT_SECONDS = 3600;
+
+    /** The tags of the options, and what each means if it is absent. */
+    private static final Map<Integer, String> OPTIONS = Map.of(
+            FixFields.CANCEL_ON_DISCONNECT, "0",
+            FixFields.CANCEL_WINDOW, "0",
+            FixFields.EXTRA_TAGS, "N",
+            FixFields.MARKET_MAKER_TAGS, "N",
+            FixFields.BUST_LOWERS_CUM_QTY, "N");
 
     /** Checks what needs no session. */
     static FixLogon of(Message message, Credential credential) {
@@ -75,6 +85,9 @@ record FixLogon(
         require(
                 heartbeat >= 0 && heartbeat <= MOST_HEARTBEAT_SECONDS,
                 "HeartBtInt(108) must be 0 to " + MOST_HEARTBEAT_SECONDS);
+        require(
+                !FixFields.isYes(message, TestMessageIndicator.FIELD),
+                "TestMessageIndicator(464) must be N: the exchange has no test mode, and every order can trade");
         require(FixFields.number(message, EncryptMethod.FIELD) == 0, "EncryptMethod(98) must be 0");
         long number = FixFields.number(message.getHeader(), MsgSeqNum.FIELD);
         require(number > 0, "MsgSeqNum(34) must be 1 or more");
@@ -82,6 +95,13 @@ record FixLogon(
         require(
                 number == 1 || !FixFields.isYes(message, ResetSeqNumFlag.FIELD),
                 "a Logon with ResetSeqNumFlag(141) has MsgSeqNum(34) 1");
+    }
+
+    /** A Logon within a session may restate the options of the first, but cannot change them. */
+    static void checkRestated(Message first, Message further) {
+        OPTIONS.forEach((tag, absent) -> require(
+                !further.isSetField(tag) || FixFields.get(further, tag).equals(FixFields.get(first, tag, absent)),
+                "a further Logon cannot change tag " + tag + "; log on again"));
     }
 
     static void require(boolean condition, String rule) {
@@ -119,6 +139,10 @@ record FixLogon(
 
     boolean resets() {
         return FixFields.isYes(message, ResetSeqNumFlag.FIELD);
+    }
+
+    boolean hasHeartbeats() {
+        return FixFields.number(message, HeartBtInt.FIELD) > 0;
     }
 
     boolean sendsMakerTags() {

@@ -149,8 +149,8 @@ final class FixOutbox {
                 }
                 MissedReports missed =
                         new MissedReports(participantId, logon.isDropCopy() ? 0 : session.sessionId(), wanted);
-                // Under a schedule, a reset ends the chance to ask again.
-                boolean mayReadStream = details.period().startMs() > 0;
+                // A reset ends the chance to ask again.
+                boolean mayReadStream = details.period().expectsResets();
                 search = services.views().submit(participantId, () -> missed.read(services.views(), mayReadStream));
             }
             if (search.isCompletedExceptionally() && searchesAgain()) {

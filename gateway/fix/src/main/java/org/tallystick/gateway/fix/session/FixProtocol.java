@@ -83,6 +83,7 @@ final class FixProtocol {
     private long statedNumber;
 
     private String lastError;
+    private Message firstLogon;
 
     /** Receives the protocol's decisions. */
     interface Listener {
@@ -186,6 +187,7 @@ final class FixProtocol {
                     FixFields.isYes(message, ResetSeqNumFlag.FIELD),
                     "the session is logged on; a further Logon needs ResetSeqNumFlag(141)");
             FixLogon.checkTerms(message);
+            FixLogon.checkRestated(firstLogon, message);
             next(message);
         } catch (IllegalArgumentException e) {
             end(e.getMessage());
@@ -194,6 +196,7 @@ final class FixProtocol {
 
     /** Takes the Logon that opens the connection, with which a schedule may restart the numbers. */
     void logOn(Message logon, boolean restarts) {
+        firstLogon = logon;
         isReset = restarts;
         long number = FixFields.number(logon.getHeader(), MsgSeqNum.FIELD);
         if (logon.isSetField(NextExpectedMsgSeqNum.FIELD)) {

@@ -2,13 +2,14 @@ package org.tallystick.gateway.fix.session;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.order.Listing;
@@ -49,6 +50,7 @@ import org.tallystick.gateway.fix.reader.Subscriptions;
 import org.tallystick.gateway.fix.session.RequestStep.Answers;
 import org.tallystick.gateway.fix.session.RequestStep.Command;
 import org.tallystick.gateway.fix.session.RequestStep.Later;
+import org.tallystick.gateway.fix.session.RequestStep.Listed;
 import org.tallystick.gateway.fix.session.RequestStep.Reply;
 import quickfix.FieldMap;
 import quickfix.Message;
@@ -57,17 +59,24 @@ import quickfix.field.MassStatusReqID;
 import quickfix.field.MassStatusReqType;
 import quickfix.field.MsgType;
 import quickfix.field.NoOrders;
+import quickfix.field.NoQuoteEntries;
 import quickfix.field.OrdStatusReqID;
-import quickfix.field.OrigClOrdID;
 import quickfix.field.OrigSendingTime;
 import quickfix.field.PosReqType;
 import quickfix.field.PossDupFlag;
 import quickfix.field.PossResend;
 import quickfix.field.QuoteCancelType;
+import quickfix.field.SendingTime;
 import quickfix.field.SubscriptionRequestType;
 
 /** Decides what each application message of a session leads to. */
 final class FixRequests {
+    /** The same as the tolerance of SendingTime(52). */
+    private static final long MOST_AGE_MS = TimeUnit.SECONDS.toMillis(120);
+
+    private static final Set<String> PERISHABLE =
+            Set.of(MsgType.ORDER_SINGLE, MsgType.ORDER_LIST, MsgType.ORDER_CANCEL_REPLACE_REQUEST, MsgType.MASS_QUOTE);
+
     private final FixServices services;
     private final FixLogon logon;
     private final ExchangeSession session;
@@ -77,6 +86,7 @@ final class FixRequests {
     private final Subscriptions subscriptions;
     private final ListedReference reference;
     private final OrderCommands commands;
+    private final ChangeRequests changes;
     private final QuoteNotes quoteNotes = new QuoteNotes();
     private final int participantId;
 
@@ -115,11 +125,12 @@ final class FixRequests {
         reference = services.lists().reference;
         participantId = reference.participantId(logon.credential().participant());
         commands = new OrderCommands(session, reference, recent, participantId);
+        changes = new ChangeRequests(session, commands, recent, details.fillSearches(), () -> eventSeq);
     }
 
     /** It and its steps may throw a {@link RefusedRequestException}. */
     RequestStep stepOf(Message request) {
-        checkPeriod(request.getHeader());
+        checkResend(request);
         String type = FixFields.typeOf(request);
         return switch (type) {
             case MsgType.ORDER_SINGLE ->
@@ -129,10 +140,10 @@ final class FixRequests {
                         withDates(
                                 request,
                                 NewOrderExtendedDecoder.TEMPLATE_ID,
-                                dates -> recent.onSent(
+                                dates -> new Command(() -> recent.onSent(
                                         request,
                                         commands.newOrder(
-                                                request, details.routes().nextClOrdId(), dates))));
+                                                request, details.routes().nextClOrdId(), dates)))));
             case MsgType.ORDER_LIST ->
                 once(
                         request,
@@ -140,18 +151,17 @@ final class FixRequests {
                         withDates(
                                 request,
                                 NewOrderPairDecoder.TEMPLATE_ID,
-                                dates -> commands.newList(
-                                        request, details.routes().nextClOrdId(), dates)));
-            case MsgType.ORDER_CANCEL_REQUEST ->
-                cancel(
-                        request,
-                        command(
-                                OrderCancelRequestDecoder.TEMPLATE_ID,
-                                () -> recent.onSent(request, commands.cancel(request))));
+                                dates -> new Command(() -> commands.newList(
+                                        request, details.routes().nextClOrdId(), dates))));
+            case MsgType.ORDER_CANCEL_REQUEST -> {
+                requireCommand(OrderCancelRequestDecoder.TEMPLATE_ID);
+                yield changes.cancel(request);
+            }
             case MsgType.ORDER_CANCEL_REPLACE_REQUEST ->
-                afterOrder(
+                withDates(
                         request,
-                        logon.subtractsBusts() ? Later.now(() -> replaceAfterBusts(request)) : replace(request, 0));
+                        OrderCancelReplaceRequestDecoder.TEMPLATE_ID,
+                        dates -> changes.replace(request, dates));
             case MsgType.ORDER_STATUS_REQUEST -> status(request);
             case MsgType.ORDER_MASS_CANCEL_REQUEST ->
                 command(MassCancelRequestDecoder.TEMPLATE_ID, () -> commands.massCancel(request));
@@ -163,7 +173,7 @@ final class FixRequests {
             case MsgType.REQUEST_FOR_POSITIONS -> positions(request);
             case MsgType.SECURITY_LIST_REQUEST ->
                 withNewReference(
-                        () -> Answers.of(ListAnswers.securities(request, reference, logon.sendsExtraTags(), newId())));
+                        () -> Listed.of(ListAnswers.securities(request, reference, logon.sendsExtraTags(), newId())));
             case MsgType.MARKET_DATA_REQUEST -> subscribe(request, subscriptions::onBookRequest);
             case MsgType.SECURITY_STATUS_REQUEST -> subscribe(request, subscriptions::onStatusRequest);
             // Rejecting a reject could loop forever.
@@ -212,11 +222,10 @@ final class FixRequests {
     }
 
     /** A command whose orders may have an ExpireDate(432), for which the calendar is read first. */
-    private RequestStep withDates(Message request, int templateId, ToLongFunction<ExpiryDates> sender) {
+    private RequestStep withDates(Message request, int templateId, Function<ExpiryDates, RequestStep> next) {
         requireCommand(templateId);
         ExpiryDates dates = new ExpiryDates(request, reference, services.lists()::readSteps);
-        RequestStep command = new Command(() -> sender.applyAsLong(dates));
-        return dates.isReady() ? command : new Later(dates::isReady, () -> command);
+        return dates.isReady() ? next.apply(dates) : new Later(dates::isReady, () -> next.apply(dates));
     }
 
     private void requireCommand(int templateId) {
@@ -231,66 +240,30 @@ final class FixRequests {
         periodStartMs = startMs;
     }
 
-    /** A client that has missed a scheduled reset would answer the ResendRequest with all its orders of the day before. */
-    private void checkPeriod(FieldMap header) {
-        if (periodStartMs > 0
-                && FixFields.isYes(header, PossDupFlag.FIELD)
-                && FixFields.timeMs(header, OrigSendingTime.FIELD) < periodStartMs) {
+    /** An engine resends by itself whatever the gateway lacks, also after a long outage or a missed scheduled reset. */
+    private void checkResend(Message request) {
+        FieldMap header = request.getHeader();
+        if (!FixFields.isYes(header, PossDupFlag.FIELD)) {
+            return;
+        }
+        long firstSentMs = FixFields.timeMs(header, OrigSendingTime.FIELD);
+        if (firstSentMs < periodStartMs) {
             throw new RefusedRequestException(
                     RejectReason.BAD_VALUE,
                     "OrigSendingTime(122) is before the scheduled reset at " + Instant.ofEpochMilli(periodStartMs)
                             + ", so this request is not applied again");
         }
+        checkAge(request, FixFields.timeMs(header, SendingTime.FIELD) - firstSentMs);
     }
 
-    private RequestStep cancel(Message request, RequestStep command) {
-        return request.isSetField(Account.FIELD) || reference.hasOneAccount(participantId)
-                ? command
-                : afterOrder(request, command);
-    }
-
-    /**
-     * A request may follow its order at once. The order's report gives its account, and the attributes that a replace
-     * must keep.
-     */
-    private RequestStep afterOrder(Message request, RequestStep command) {
-        return new Later(
-                () -> session.unacknowledged() == 0 || recent.find(request, OrigClOrdID.FIELD) != null, () -> command);
-    }
-
-    private RequestStep replace(Message request, long orderId) {
-        return withDates(
-                request,
-                OrderCancelReplaceRequestDecoder.TEMPLATE_ID,
-                dates -> recent.onSent(request, commands.replace(request, recent.busts.quantityOf(orderId), dates)));
-    }
-
-    /** The new OrderQty(38) leaves out the order's busted fills, so they must be known first. */
-    private RequestStep replaceAfterBusts(Message request) {
-        requireCommand(OrderCancelReplaceRequestDecoder.TEMPLATE_ID);
-        Predicate<ExecutionReportDecoder> isNamed = commands.replacedOrder(request);
-        ExchangeReport known = recent.find(request, OrigClOrdID.FIELD);
-        FillSearch fills = details.fillSearches().get();
-        if (known != null && known.isOrderOf(session.sessionId()) && isNamed.test(known.execution())) {
-            if (known.execution().leavesQty() == 0) {
-                return replace(request, 0);
-            }
-            long includedSeq = eventSeq;
-            return new Later(
-                    () -> fills.isDone(known, Stream::empty, includedSeq), () -> replace(request, known.orderId()));
+    /** Rejects an order, replace or quote that has waited so long that the market may have left its prices. */
+    static void checkAge(Message request, long ageMs) {
+        if (ageMs > MOST_AGE_MS && PERISHABLE.contains(FixFields.typeOf(request))) {
+            throw new RefusedRequestException(
+                    RejectReason.BAD_VALUE,
+                    "the request is stale: it was first sent " + TimeUnit.MILLISECONDS.toSeconds(ageMs)
+                            + " s ago, and was never applied. If it still holds, send it as a new message");
         }
-        return list(
-                request,
-                commands.replacedInstrument(request),
-                isNamed,
-                live -> new Later(
-                        live.whenFilled(fills),
-                        () -> replace(
-                                request,
-                                live.orders().stream()
-                                        .mapToLong(ExchangeReport::orderId)
-                                        .max()
-                                        .orElse(0))));
     }
 
     private RequestStep quotes(Message request) {
@@ -306,6 +279,8 @@ final class FixRequests {
         }
         requireCommand(MassQuoteDecoder.TEMPLATE_ID);
         TagCheck.require(request, reference);
+        request.getGroups(NoQuoteEntries.FIELD)
+                .forEach(entry -> TagCheck.requireNoInstrument(entry, reference, "QuoteCancelType(298) 1"));
         return list(
                 request,
                 0,
@@ -425,19 +400,24 @@ final class FixRequests {
             throw new RefusedRequestException(RejectReason.UNSUPPORTED, "MassStatusReqType(585) must be 1 or 7");
         }
         TagCheck.require(request, reference);
+        if (type == MassStatusReqType.STATUS_FOR_ALL_ORDERS) {
+            TagCheck.requireNoInstrument(request, reference, "MassStatusReqType(585) 1");
+        }
         Side side = FixValues.side(request);
+        boolean isForShortSales = FixValues.isShortSale(request);
         String id = FixFields.echo(FixFields.get(request, MassStatusReqID.FIELD));
         return list(
                 request,
                 type == MassStatusReqType.STATUS_FOR_ALL_ORDERS
                         ? 0
                         : reference.security(request).id(),
-                order -> side == null || side == order.side(),
+                order -> isForShortSales ? order.flags().shortSale() : side == null || side == order.side(),
                 status -> withNewReference(() -> {
                     // An order whose instrument or account has gone meanwhile is no longer live.
                     status.orders().removeIf(order -> !reference.label(order));
                     return new Later(
-                            status.whenFilled(details.fillSearches().get()), () -> status.answer(id, recent, reports));
+                            status.whenFilled(details.fillSearches().get()),
+                            () -> new Listed(status.answer(id, recent, reports)));
                 }));
     }
 
@@ -474,7 +454,7 @@ final class FixRequests {
         int instrumentId =
                 FixFields.hasSymbol(request) ? reference.security(request).id() : 0;
         Function<List<ListAnswers.Holding>, RequestStep> answer =
-                all -> withNewReference(() -> Answers.of(ListAnswers.positions(
+                all -> withNewReference(() -> Listed.of(ListAnswers.positions(
                         request,
                         all.stream()
                                 .filter(each -> reference.owns(participantId, each.accountId()))
@@ -508,13 +488,19 @@ final class FixRequests {
             reportTimeNs = report.header().transactTime();
             reportedNs = System.nanoTime();
         }
-        if (report.number() == 0 && massStatus != null) {
-            massStatus.onListed(report);
+        changes.onReport(report);
+        if (massStatus != null) {
+            massStatus.onReport(report);
         }
+    }
+
+    void onTimer(long nowNs) {
+        changes.onTimer(nowNs);
     }
 
     void onReportsLost() {
         quoteNotes.onReportsLost();
+        changes.onReportsLost();
         if (massStatus != null) {
             massStatus.onReportsLost();
         }

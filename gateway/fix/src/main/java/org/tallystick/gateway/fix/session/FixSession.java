@@ -125,7 +125,7 @@ final class FixSession {
         memos = new MemoCache(attachment.session, services.lists());
         routes = new ReportRoutes(attachment.session, memos, kept.recent, this::tell);
         quoteMemos = new QuoteMemos(attachment.session, memos, kept.recent.quotes);
-        period = new SessionPeriod(services, logon, attachment.session, memos, kept);
+        period = new SessionPeriod(services, logon, attachment.session, memos, kept, this::tell);
         ReportDetails details = new ReportDetails(
                 reports, routes, period, () -> new FillSearch(services, participantId, kept.recent.busts, this::tell));
         requests = new FixRequests(services, logon, attachment.session, kept.recent, details, subscriptions);
@@ -182,7 +182,7 @@ final class FixSession {
         memos.onReportsLost();
         routes.onReportsLost();
         quoteMemos.onReportsLost();
-        kept.recent.busts.onReportsLost();
+        kept.recent.onReportsLost();
     }
 
     /** Notifies the client and the operator of what the gateway could not recover. */
@@ -301,6 +301,7 @@ final class FixSession {
 
     private void answerLogon(StoredNumbers stored) {
         enter(State.LOGGING_ON);
+        keepAtMost(mostKeptBytes);
         line.onProcessed(stored.note().requestNumber());
         requests.onPeriod(period.startMs());
         protocol =
@@ -376,6 +377,7 @@ final class FixSession {
 
     /** Called about ten times a second. */
     void onTimer(long nowNs) {
+        requests.onTimer(nowNs);
         boolean isAwaited = !line.isIdle() || state == State.ATTACHING;
         boolean isSilent = reporting.isStalled(isAwaited, attachment.session.nextReportSeq(), nowNs);
         boolean isSlow = writing.isStalled(!socket.hasRoom(), socket.writtenBytes(), nowNs);
@@ -455,7 +457,7 @@ final class FixSession {
         }
         boolean needsLogout = (dropsUnsent || !inbox.hasLogout()) && !socket.isClosed();
         List<FixBody> logout = List.of(new FixBody(MsgType.LOGOUT).add(Text.FIELD, ending));
-        line.add(Answers.of(needsLogout ? isOrderly ? period.askBefore(logout) : logout : List.of()));
+        line.add(Answers.of(needsLogout ? isOrderly ? period.askBefore(logout, line.isIdle()) : logout : List.of()));
     }
 
     /** A Logout would not reach it. It finds the reason among the messages that it asks for at its next logon. */
@@ -543,6 +545,7 @@ final class FixSession {
 
     void keepAtMost(long bytes) {
         mostKeptBytes = bytes;
+        kept.recent.holdLiveOrders(attachment.session.sessionId(), bytes / 2);
         kept.trim(bytes);
     }
 }

@@ -22,7 +22,7 @@ import quickfix.field.LastRptRequested;
 import quickfix.field.MassStatusReqID;
 import quickfix.field.TotNumReports;
 
-/** Lists the live orders of a participant for an OrderMassStatusRequest or a cancel of all quotes, through the session itself. */
+/** Lists the live orders of a participant through the session itself. */
 final class MassStatus {
     /** Most orders of a response. */
     static final int MOST = 20_000;
@@ -36,6 +36,7 @@ final class MassStatus {
     private long clientSeq;
 
     private boolean hasLoss;
+    private boolean isRejected;
 
     /** The newest event that the list includes. */
     private long eventSeq;
@@ -48,7 +49,7 @@ final class MassStatus {
 
     /** Asks for the next page if that is due, and returns whether there is none. */
     boolean isComplete() {
-        if (listing.isComplete() || orders.size() > MOST) {
+        if (listing.isComplete() || isRejected || orders.size() > MOST) {
             return true;
         }
         if (clientSeq <= 0 || hasLoss && session.unacknowledged() == 0) {
@@ -62,7 +63,12 @@ final class MassStatus {
         hasLoss = true;
     }
 
-    void onListed(ExchangeReport report) {
+    /** Takes any report of the session. Only those of a list have no number. */
+    void onReport(ExchangeReport report) {
+        if (report.number() > 0) {
+            isRejected |= clientSeq > 0 && report.header().clientSeq() == clientSeq;
+            return;
+        }
         ExecutionReportDecoder order = report.execution();
         if (order != null && isWanted.test(order)) {
             orders.put(order.orderId(), report);
@@ -76,12 +82,25 @@ final class MassStatus {
 
     /** What is listed, once it {@link #isComplete}. */
     Collection<ExchangeReport> orders() {
+        if (isRejected) {
+            throw new RefusedRequestException(
+                    RejectReason.WORK_PENDING, "the exchange has not listed the orders; ask again");
+        }
         if (orders.size() > MOST) {
             throw new RefusedRequestException(
                     RejectReason.BOUND_REACHED,
                     "more than " + MOST + " orders; ask by Symbol(55), Account(1) or Side(54)");
         }
         return orders.values();
+    }
+
+    /** Null if the order is not listed. */
+    ExchangeReport order(long orderId) {
+        return orders.get(orderId);
+    }
+
+    long eventSeq() {
+        return eventSeq;
     }
 
     /** Becomes true when the orders have all earlier fills that can be found. */
@@ -96,7 +115,7 @@ final class MassStatus {
     }
 
     /** The messages are made late, so that none is older than a report which the client gets before it. */
-    RequestStep answer(String id, RecentOrders recent, ReportWriter writer) {
+    RequestStep.Answers answer(String id, RecentOrders recent, ReportWriter writer) {
         return new RequestStep.Answers(
                 Math.max(1, orders().size()),
                 () -> {

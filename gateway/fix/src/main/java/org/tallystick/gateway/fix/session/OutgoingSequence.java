@@ -104,7 +104,7 @@ final class OutgoingSequence {
     }
 
     private List<FixBody> textOf(ExchangeReport report, NoteReportDecoder note) {
-        if (note.numbers() != 1) {
+        if (note.numbers() == 0) {
             return List.of();
         }
         String text = report.text();

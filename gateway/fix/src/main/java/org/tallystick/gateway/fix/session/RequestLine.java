@@ -13,6 +13,7 @@ import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.fix.message.FixBody;
 import org.tallystick.gateway.fix.message.FixFields;
+import org.tallystick.gateway.fix.message.FixRejects;
 import org.tallystick.gateway.fix.message.FixRoute;
 import org.tallystick.gateway.fix.message.NoteParts;
 import org.tallystick.gateway.fix.message.Outgoing;
@@ -22,6 +23,7 @@ import org.tallystick.gateway.fix.reader.SharedReading;
 import org.tallystick.gateway.fix.session.RequestStep.Answers;
 import org.tallystick.gateway.fix.session.RequestStep.Command;
 import org.tallystick.gateway.fix.session.RequestStep.Later;
+import org.tallystick.gateway.fix.session.RequestStep.Listed;
 import org.tallystick.gateway.fix.session.RequestStep.Reply;
 import quickfix.Message;
 import quickfix.field.MsgSeqNum;
@@ -57,6 +59,7 @@ final class RequestLine {
     private long processed = NO_NUMBER;
 
     private long movedNs;
+    private long workedNs = System.nanoTime();
 
     /** Cancels and mass cancels among the entries. */
     private int cancels;
@@ -70,6 +73,7 @@ final class RequestLine {
         private boolean isCancel;
         private long number;
         private long mark = ExchangeSession.ABSENT;
+        private long addedNs;
 
         /** The reading of reference data that shows all that the client could know. */
         private long reading;
@@ -99,6 +103,7 @@ final class RequestLine {
     void add(Message request) {
         Entry entry = add(null, FixFields.number(request.getHeader(), MsgSeqNum.FIELD));
         entry.request = request;
+        entry.addedNs = workedNs;
         entry.route = FixRoute.ofRequest(request.getHeader());
         entry.reading = reference.next();
         String type = FixFields.typeOf(request);
@@ -144,6 +149,7 @@ final class RequestLine {
 
     int work(long nowNs) {
         int sent = 0;
+        workedNs = nowNs;
         while (!entries.isEmpty() && advance(entries.peek(), nowNs)) {
             cancels -= entries.remove().isCancel ? 1 : 0;
             sent++;
@@ -167,6 +173,9 @@ final class RequestLine {
             }
             if (entry.step instanceof Later && nowNs - movedNs >= PATIENCE_NS) {
                 throw new RefusedRequestException(RejectReason.WORK_PENDING, "no answer was found in time; ask again");
+            }
+            if (entry.step instanceof Command) {
+                FixRequests.checkAge(entry.request, TimeUnit.NANOSECONDS.toMillis(nowNs - entry.addedNs));
             }
             return send(entry);
         } catch (RefusedRequestException refusal) {
@@ -198,9 +207,18 @@ final class RequestLine {
                     > 0;
         }
         if (entry.step instanceof Reply reply) {
-            return reply(entry, FixRoute.apply(entry.route, reply.message()));
+            FixBody message = FixRoute.apply(entry.route, reply.message());
+            return reply(entry, message, 1, () -> List.of(message));
         }
         // One at a time, because a short request can have a long response.
+        if (entry.step instanceof Listed listed) {
+            return notes.isEmpty()
+                    && reply(
+                            entry,
+                            FixRoute.apply(entry.route, FixRejects.notResent(entry.request)),
+                            listed.answers().count(),
+                            () -> routed(entry, listed.answers()));
+        }
         return entry.step instanceof Answers answers
                 && notes.isEmpty()
                 && note(
@@ -209,15 +227,16 @@ final class RequestLine {
                         () -> routed(entry, answers));
     }
 
-    private boolean reply(Entry entry, FixBody message) {
-        byte[] text = message.toNote();
+    /** Takes numbers for messages. The log keeps {@code resent}, which has the last of these numbers in a resend. */
+    private boolean reply(Entry entry, FixBody resent, int count, Supplier<List<FixBody>> messages) {
+        byte[] text = resent.toNote();
         boolean isLong = text.length > MessageLimits.MAX_NOTE_LENGTH;
         if (isLong && entry.parts == null) {
             entry.parts = NoteParts.split(LONG_REPLY, 0, new String(text, StandardCharsets.ISO_8859_1));
         }
         byte[] kept = isLong ? LONG_REPLY.getBytes(StandardCharsets.ISO_8859_1) : text;
         return (!isLong || offer(() -> NoteParts.send(session, entry.parts)) > 0)
-                && note(entry.number, () -> session.note(1, false, entry.mark, kept), () -> List.of(message));
+                && note(entry.number, () -> session.note(count, false, entry.mark, kept), messages);
     }
 
     /**
@@ -239,7 +258,9 @@ final class RequestLine {
 
     /** Whether {@link #push} may pass what waits. Market data must not pass its snapshot. */
     boolean takesPush() {
-        return notes.isEmpty() && (entries.isEmpty() || !(entries.peek().step instanceof Answers));
+        return notes.isEmpty()
+                && (entries.isEmpty()
+                        || !(entries.peek().step instanceof Answers || entries.peek().step instanceof Listed));
     }
 
     /** Asks for numbers for messages that answer no request; false where it must be tried again. */
@@ -277,9 +298,9 @@ final class RequestLine {
         return entries.size() < MOST;
     }
 
-    /** Whether the first message waits for something other than the exchange's window. */
+    /** Whether the first message waits for something other than the exchange. */
     boolean isWaiting() {
-        return !entries.isEmpty() && entries.peek().step instanceof Later;
+        return !entries.isEmpty() && entries.peek().step instanceof Later later && !later.needsOnlyExchange();
     }
 
     boolean isIdle() {

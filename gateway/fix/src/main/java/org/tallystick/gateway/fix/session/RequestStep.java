@@ -21,13 +21,29 @@ sealed interface RequestStep {
         }
     }
 
+    /** Responds with the messages of a list. A resend has a reject in their place, so that no list just ends. */
+    record Listed(Answers answers) implements RequestStep {
+        static Listed of(List<FixBody> messages) {
+            return new Listed(Answers.of(messages));
+        }
+    }
+
     /** A step that rejects a part of its request for an unknown name. It holds only if the reference data is as new as the request. */
     record Provisional(RequestStep step) implements RequestStep {}
 
-    /** Decides later. The session's further messages wait too, so that they keep their order. */
-    record Later(BooleanSupplier isReady, Supplier<RequestStep> next) implements RequestStep {
-        static Later now(Supplier<RequestStep> next) {
-            return new Later(() -> true, next);
+    /**
+     * Decides later. The session's further messages wait too, so that they keep their order.
+     *
+     * @param needsOnlyExchange whether the wait is as short as that for a command's response
+     */
+    record Later(BooleanSupplier isReady, Supplier<RequestStep> next, boolean needsOnlyExchange)
+            implements RequestStep {
+        Later(BooleanSupplier isReady, Supplier<RequestStep> next) {
+            this(isReady, next, false);
+        }
+
+        static Later afterExchange(BooleanSupplier isReady, Supplier<RequestStep> next) {
+            return new Later(isReady, next, true);
         }
     }
 }

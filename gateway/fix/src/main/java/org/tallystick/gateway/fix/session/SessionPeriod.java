@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,13 +23,15 @@ import quickfix.field.TestReqID;
  * memo, so all gateways agree on them. A reset carries the later messages into the new numbers.
  *
  * <p>FIX has no receipts, but a client answers a TestRequest only after it has processed all messages before it. Times are by the
- * client's clock, because that decides when it resets. Without a schedule, this class asks and stores nothing.
+ * client's clock, because that decides when it resets.
  */
 final class SessionPeriod {
     /** The gateway logs out so long before the end, while the client still reads. */
     private static final long LEAD_MS = 5_000;
 
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /** The pause after an unanswered question, and between the questions to a session that keeps its numbers. */
     private static final long ASK_AGAIN_NS = TimeUnit.SECONDS.toNanos(5);
 
     /** Even heartbeats are confirmed after so many, before the ring drops the proof that they were no fills. */
@@ -39,13 +42,14 @@ final class SessionPeriod {
 
     private static final int MOST_QUESTIONS = 8;
     private static final Pattern MEMO =
-            Pattern.compile("end=(\\d{1,15}) got=(\\d{1,10})@(\\d{1,18}) from=(\\d{1,18}) (.+)");
+            Pattern.compile("(?:end=(\\d{1,15}) )?got=(\\d{1,10})@(\\d{1,18}) from=(\\d{1,18})(?: (.+))?");
 
     private final FixLogon logon;
     private final ExchangeSession session;
     private final MemoCache memos;
     private final KeptMessages kept;
     private final FixServices services;
+    private final BiConsumer<String, String> onLoss;
     private final long clockErrorMs;
     private final Deque<Question> questions = new ArrayDeque<>();
 
@@ -57,7 +61,8 @@ final class SessionPeriod {
 
     private boolean restarts;
     private boolean isUnsaved;
-    private long askedNs = System.nanoTime() - ASK_AGAIN_NS;
+    private boolean hasReset;
+    private long askedNs = System.nanoTime() - ASK_NS;
 
     /** A TestRequest, with its place once it has one. */
     private static final class Question {
@@ -67,7 +72,15 @@ final class SessionPeriod {
         private long position;
     }
 
-    SessionPeriod(FixServices services, FixLogon logon, ExchangeSession session, MemoCache memos, KeptMessages kept) {
+    /** {@code onLoss} receives the headline and the text of a News(35=B) message when reports may be missing. */
+    SessionPeriod(
+            FixServices services,
+            FixLogon logon,
+            ExchangeSession session,
+            MemoCache memos,
+            KeptMessages kept,
+            BiConsumer<String, String> onLoss) {
+        this.onLoss = onLoss;
         this.services = services;
         this.logon = logon;
         this.session = session;
@@ -101,24 +114,32 @@ final class SessionPeriod {
     }
 
     private void read(String text) {
+        // Without a confirmation, the client may lack every report since the numbers began.
+        confirmedPosition = kept.firstPosition();
         Matcher stored = MEMO.matcher(text);
-        if (stored.matches()) {
+        if (!stored.matches()) {
+            return;
+        }
+        if (stored.group(5) != null) {
             endMs = Long.parseLong(stored.group(1));
+            schedule = SessionSchedule.parse(stored.group(5));
+        }
+        // A gateway of 0.5.0 resets a session without a schedule, and leaves its memo as it is.
+        if (Long.parseLong(stored.group(2)) < kept.next()) {
             confirmedNumber = Long.parseLong(stored.group(2));
             confirmedPosition = Long.parseLong(stored.group(3));
             kept.carryFrom(Long.parseLong(stored.group(4)));
-            schedule = SessionSchedule.parse(stored.group(5));
-        } else {
-            confirmedNumber = kept.oldestNumber() - 1;
-            confirmedPosition = kept.oldestPosition();
         }
     }
 
     private String memo(long number, long firstPosition) {
-        return schedule == null
-                ? "none"
-                : "end=" + endMs + " got=" + number + "@" + confirmedPosition + " from=" + firstPosition + " "
-                        + schedule;
+        String confirmed = "got=" + number + "@" + confirmedPosition + " from=" + firstPosition;
+        return schedule == null ? confirmed : "end=" + endMs + " " + confirmed + " " + schedule;
+    }
+
+    /** Whether the session has a schedule, or has reset its numbers on this connection. */
+    boolean expectsResets() {
+        return schedule != null || hasReset;
     }
 
     /** Whether the sequence numbers are reset with the Logon, even without ResetSeqNumFlag(141). */
@@ -156,15 +177,26 @@ final class SessionPeriod {
 
     /** Sends what restarts the outgoing numbers, and returns what the session does. */
     long restart() {
-        if (schedule == null && !isUnsaved) {
-            return session.note(1, true, ExchangeSession.ABSENT, new byte[0]);
+        if (!memos.isAvailable()) {
+            return restartWithoutCarrying();
         }
         long clientSeq = memos.write(0, memo(1, confirmedPosition), kept.firstMessageAfter(confirmedNumber));
         if (clientSeq > 0) {
+            hasReset = true;
             confirmedNumber = 1;
             kept.carryFrom(confirmedPosition);
             isUnsaved = false;
             questions.clear();
+        }
+        return clientSeq;
+    }
+
+    private long restartWithoutCarrying() {
+        long clientSeq = session.note(1, true, ExchangeSession.ABSENT, new byte[0]);
+        if (clientSeq > 0 && kept.firstMessageAfter(0) < kept.next()) {
+            onLoss.accept(
+                    "Reports may be missing",
+                    "Reports from before the reset may be missing: carrying them over needs version 4 of the rules.");
         }
         return clientSeq;
     }
@@ -178,21 +210,29 @@ final class SessionPeriod {
 
     /** Asks the client to confirm what it was sent, if that is due and the sender takes the question. */
     boolean askIfDue(long nowNs, Predicate<List<FixBody>> sender) {
-        boolean isDue = schedule != null
-                && nowNs - askedNs >= (questions.isEmpty() ? ASK_NS : ASK_AGAIN_NS)
+        boolean isDue = nowNs - askedNs >= (questions.isEmpty() && expectsResets() ? ASK_NS : ASK_AGAIN_NS)
+                && memos.isAvailable()
                 && (kept.lastMessage() > confirmedNumber || kept.next() - confirmedNumber > MOST_UNCONFIRMED);
-        if (isDue && !sender.test(askBefore(List.of()))) {
+        if (isDue && !sender.test(List.of(ask()))) {
             questions.removeLast();
             return false;
         }
         return isDue;
     }
 
-    /** Puts a TestRequest before these messages, if there is a schedule. */
-    List<FixBody> askBefore(List<FixBody> messages) {
-        if (schedule == null) {
-            return messages;
-        }
+    /**
+     * Puts a TestRequest before a Logout, if the client may have something to confirm. A client without heartbeats is
+     * asked only if its numbers are reset. {@code isIdle} states that no request waits for its response.
+     */
+    List<FixBody> askBefore(List<FixBody> logout, boolean isIdle) {
+        boolean isAsked = schedule != null
+                || memos.isAvailable()
+                        && (hasReset || logon.hasHeartbeats())
+                        && (!isIdle || kept.lastMessage() > confirmedNumber);
+        return isAsked ? Stream.concat(Stream.of(ask()), logout.stream()).toList() : logout;
+    }
+
+    private FixBody ask() {
         askedNs = System.nanoTime();
         String id = "confirm-" + Long.toUnsignedString(askedNs, Character.MAX_RADIX);
         Question question = new Question();
@@ -202,7 +242,7 @@ final class SessionPeriod {
         if (questions.size() > MOST_QUESTIONS) {
             questions.remove();
         }
-        return Stream.concat(Stream.of(question.message), messages.stream()).toList();
+        return question.message;
     }
 
     /** A note of this connection has given these messages their numbers. */
