@@ -195,9 +195,6 @@ final class FixFirm {
     }
 
     private void onLogon() {
-        if (resets) {
-            owed.clear();
-        }
         resets = false;
         isLoggedOn = true;
         if (nextIn <= lastIn) {

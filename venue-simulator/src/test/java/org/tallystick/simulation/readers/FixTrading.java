@@ -141,7 +141,8 @@ public final class FixTrading implements Part {
                 sessionId = "fix".equals(created.name()) ? created.sessionId() : sessionId;
             } else if (templateId == SessionRemovedDecoder.TEMPLATE_ID
                     && Shard.decode(new SessionRemovedDecoder(), buffer, offset).sessionId() == sessionId) {
-                // Whoever removes a session drops its numbers, and must notify the firm.
+                // Whoever removes a session drops its numbers and unread reports, and must notify the firm.
+                firm.owed.clear();
                 firm.resetAtNextLogon();
             }
         }
@@ -158,6 +159,10 @@ public final class FixTrading implements Part {
                 return false;
             }
             boolean hadNumbers = firm.hasNumbers();
+            if (firm.generation != shard.engine().venue().generation()) {
+                // A restore loses the fills after its backup. No other reset may lose one.
+                firm.owed.clear();
+            }
             for (int attempt = 0; attempt < 3 && !isAnswered(); attempt++) {
                 firm.disconnect();
                 if (gateway == null) {

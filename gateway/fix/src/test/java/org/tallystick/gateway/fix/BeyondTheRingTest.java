@@ -265,14 +265,14 @@ class BeyondTheRingTest {
     }
 
     @Test
-    void aResendDoesNotReachBehindAReset() throws IOException {
-        try (RawFixClient alice = venue.client("ALICE.reset").logOn(first)) {
+    void aResendDoesNotReachConfirmedReportsBehindAReset() throws IOException {
+        try (RawFixClient alice = venue.client("ALICE.reset").logOn(first, "141=Y")) {
             alice.order("old", 1, "1", "10");
             alice.expect("150=0");
-            alice.logOut();
+            alice.confirmAndLogOut();
             alice.nextOut = 1;
             List<String> own = execIds(enter(alice.logOn(first, "141=Y"), 1, "10"));
-            alice.logOut();
+            alice.confirmAndLogOut();
 
             assertEquals(own, resent(alice.logOn(second), 1));
         }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** Plays the example of {@code docs/clients/fix.md}. */
@@ -18,11 +19,13 @@ class ManualDialogTest {
         try (FixFixture venue = new FixFixture();
                 RawFixClient alice = venue.client("ALICE").connect(venue.start());
                 RawFixClient bob = venue.client("BOB")) {
+            String testReqId = "";
             for (String line : lines) {
                 if (line.startsWith("< ")) {
-                    alice.expect(line.substring(2));
+                    testReqId = Objects.requireNonNullElse(
+                            RawFixClient.field(alice.expect(line.substring(2)), 112), testReqId);
                 } else if (line.startsWith("> ")) {
-                    send(alice, line.substring(2));
+                    send(alice, line.substring(2).replace("TESTREQID", testReqId));
                 } else {
                     FixGateway second = venue.start();
                     bob.logOn(second).order("sell", 2, "10", "100");

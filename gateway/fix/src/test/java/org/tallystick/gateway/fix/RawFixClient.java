@@ -179,6 +179,14 @@ public final class RawFixClient implements AutoCloseable {
         return report.substring(report.indexOf("|37="), report.lastIndexOf("|10="));
     }
 
+    /** Logs out, and answers the TestRequest before the gateway's Logout. */
+    public void confirmAndLogOut() throws IOException {
+        send("5", "");
+        send("0", "112=" + field(expect("35=1"), 112));
+        expect("35=5");
+        assertEquals(null, read());
+    }
+
     public void logOut() throws IOException {
         send("5", "");
         expect("35=5");

@@ -39,6 +39,7 @@ class RestoredSessionTest {
         try (FixFixture venue = launch("backup");
                 RawFixClient alice = venue.client("ALICE")) {
             order(alice.logOn(venue.start()), "kept");
+            alice.logOut();
         }
         for (String name : List.of("first", "second")) {
             RecordSpan span = RecordSpan.of(
@@ -61,11 +62,22 @@ class RestoredSessionTest {
                     client.close();
                 }
                 alice.nextOut = 1;
-                alice.logOn(gateway, "141=Y").expect("35=B|34=2|58=EXCHANGE_RESTORED*");
+                resetAfterRestore(alice, gateway);
                 order(alice, "a");
+                alice.confirmAndLogOut();
                 order(alice.logOn(gateway), "b");
+                alice.logOut();
             }
         }
+    }
+
+    /** The reports that the backup has, and the client has not confirmed, come before the notice. */
+    private static void resetAfterRestore(RawFixClient client, FixGateway gateway) throws IOException {
+        String message = client.logOn(gateway, "141=Y").expect("34=2|97=Y|11=kept1");
+        while (message.contains("|97=Y|") || message.contains("|35=4|")) {
+            message = client.read();
+        }
+        RawFixClient.check("35=B|58=EXCHANGE_RESTORED*", message);
     }
 
     @Test
@@ -74,8 +86,10 @@ class RestoredSessionTest {
                 RawFixClient alice = venue.client("ALICE")) {
             FixGateway gateway = venue.start();
             order(alice.logOn(gateway), "kept");
+            alice.logOut();
             // A copy of a node's data leaves out the last command, whose events may be incomplete.
             order(alice.logOn(gateway), "last");
+            alice.logOut();
         }
         RecordSpan span = RecordSpan.of(
                 NodeFolder.open(folder.resolve("backup")), Long.MAX_VALUE, new Bound("all", 0, 0), JobProgress.NONE);
@@ -83,7 +97,7 @@ class RestoredSessionTest {
         try (FixFixture venue = launch("new");
                 RawFixClient alice = venue.client("ALICE")) {
             FixGateway gateway = venue.start();
-            alice.logOn(gateway, "141=Y").expect("35=B");
+            resetAfterRestore(alice, gateway);
             alice.order("a", 2, "3", "100");
             String rejection = alice.expect("35=8|150=8|39=8|11=a|55=ABC|54=2|38=3|103=2|58=SITE_CLOSED*");
             String kept = "|41=kept1|55=ABC|54=1|38=1|60=" + RawFixClient.now();
@@ -91,9 +105,9 @@ class RestoredSessionTest {
             alice.expect("35=9|11=b|41=kept1|102=2|434=2|58=SITE_CLOSED*");
             alice.send("F", "11=c" + kept);
             alice.expect("35=8|150=4|11=c");
-            alice.logOut();
+            alice.confirmAndLogOut();
 
-            alice.logOn(gateway).send("2", "7=3|16=4");
+            alice.logOn(gateway).send("2", "7=" + field(rejection, 34) + "|16=0");
             alice.expect("35=8|43=Y|150=8|11=a|103=2|17=" + field(rejection, 17));
             alice.expect("35=9|43=Y|11=b|102=2");
         }
@@ -125,6 +139,5 @@ class RestoredSessionTest {
             String report = client.expect("35=8|150=" + type);
             assertTrue(execIds.add(field(report, 17)), report);
         }
-        client.logOut();
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A session's day goes by its client's clock, so a test changes the day by setting that clock. Only one gateway is
- * given the schedule.
+ * given the schedule, so a session that never logs on there has none.
  */
 @Tag("slow")
 class ScheduledResetTest extends SmallRingCase {
@@ -117,6 +117,54 @@ class ScheduledResetTest extends SmallRingCase {
             buyer.logOn(hasFeed ? withFeed : withoutFeed, "141=Y");
             for (int filled = 2; filled <= 61; filled++) {
                 RawFixClient.check("97=Y|128=FUND|6=10.00|14=" + filled, nextMessage(buyer));
+            }
+        }
+    }
+
+    private static void reset(RawFixClient client, FixGateway gateway) throws IOException {
+        client.nextOut = 1;
+        client.logOn(gateway, "141=Y");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"141=Y", "108=30"})
+    void shouldCarryTheFillsOfAnAbsenceWithoutASchedule(String firstLogon) throws IOException {
+        try (RawFixClient buyer = buyer("").logOn(withoutFeed, firstLogon);
+                RawFixClient copy = buyer("drop").logOn(withFeed, "141=Y")) {
+            buyer.send("D", buy("a", 100, "10"));
+            buyer.expect("150=0");
+            copy.expect("150=0");
+            buyer.confirmAndLogOut();
+            copy.confirmAndLogOut();
+            sell(1, "10");
+
+            reset(buyer, withFeed);
+            buyer.expect("34=2|97=Y|14=1");
+            buyer.confirmAndLogOut();
+            reset(buyer, withoutFeed);
+            expectNothing(buyer);
+            reset(copy, withFeed);
+            copy.expect("14=1");
+            copy.nextOut = 1;
+            copy.sendLogon("141=Y");
+            copy.expect("35=A|34=1");
+            copy.expect("34=2|97=Y|14=1");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCarryMoreFillsThanTheRingHoldsForASessionThatWasNeverAsked(boolean hasFeed) throws IOException {
+        try (RawFixClient buyer = buyer("").logOn(withoutFeed)) {
+            buyer.send("D", buy("a", 100, "10"));
+            buyer.expect("150=0");
+            buyer.logOut();
+            for (int i = 0; i < 60; i++) {
+                sell(1, "10");
+            }
+            reset(buyer, hasFeed ? withFeed : withoutFeed);
+            for (int filled = 0; filled <= 60; filled++) {
+                RawFixClient.check("97=Y|14=" + filled, nextMessage(buyer));
             }
         }
     }

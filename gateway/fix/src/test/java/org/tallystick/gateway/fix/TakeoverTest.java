@@ -84,10 +84,10 @@ class TakeoverTest {
 
     @Test
     void aResetHoldsAtEveryGateway() throws IOException {
-        try (RawFixClient alice = venue.client("ALICE.reset").logOn(first)) {
+        try (RawFixClient alice = venue.client("ALICE.reset").logOn(first, "141=Y")) {
             alice.order("r1", 1, "1", "90");
             alice.expect("35=8");
-            alice.logOut();
+            alice.confirmAndLogOut();
             alice.nextOut = 1;
             alice.connect(first).sendLogon("141=Y");
             alice.expect("35=A|34=1|141=Y");

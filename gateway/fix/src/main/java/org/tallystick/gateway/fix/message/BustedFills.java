@@ -141,7 +141,7 @@ public final class BustedFills {
         return eventSeq > Math.max(completeSeq, isContinued ? lastSeq : 0);
     }
 
-    boolean isEnabled() {
+    public boolean isEnabled() {
         return isFollowed != null;
     }
 

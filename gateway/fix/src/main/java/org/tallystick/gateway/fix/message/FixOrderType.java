@@ -85,7 +85,10 @@ enum FixOrderType {
     }
 
     /** Whether a replace with this OrdType(40) means an order of this type. A market-to-limit order rests as a limit order. */
-    boolean isRestatedBy(String stated) {
+    boolean isRestatedBy(String stated, List<String> instructions) {
+        if (STOP.code.equals(stated)) {
+            return of(stated, instructions).ofBuy == ofBuy;
+        }
         return ALL.stream().anyMatch(type -> type.code.equals(stated) && type.ofBuy == ofBuy)
                 || this == MARKET_TO_LIMIT && LIMIT.code.equals(stated);
     }

@@ -145,12 +145,19 @@ public final class FixRejects {
 
         String text = refusal.getMessage()
                 .substring(0, Math.min(MAX_TEXT_LENGTH, refusal.getMessage().length()));
-        FixBody body = ResponseLevel.of(request).echo(of(request, refusal.reason(), text, recent, execId, nowMs));
+        FixBody body = ResponseLevel.of(request)
+                .echo(of(request, refusal.reason(), text, refusal.order, recent, execId, nowMs));
         return refusal.quoteGroups == null ? body : body.add(refusal.quoteGroups);
     }
 
     private static FixBody of(
-            Message request, RejectReason reason, String text, RecentOrders recent, String execId, long nowMs) {
+            Message request,
+            RejectReason reason,
+            String text,
+            ExchangeReport order,
+            RecentOrders recent,
+            String execId,
+            long nowMs) {
         String type = FixFields.typeOf(request);
         String id = echo(request, idTagOf(type));
         return switch (type) {
@@ -163,7 +170,7 @@ public final class FixRejects {
                         .add(Text.FIELD, text);
             case MsgType.ORDER_CANCEL_REQUEST, MsgType.ORDER_CANCEL_REPLACE_REQUEST -> {
                 String named = FixFields.get(request, OrigClOrdID.FIELD);
-                ExchangeReport known = recent.find(request, OrigClOrdID.FIELD);
+                ExchangeReport known = order == null ? recent.find(request, OrigClOrdID.FIELD) : order;
                 yield change(
                                 type,
                                 id,
@@ -195,7 +202,7 @@ public final class FixRejects {
         String type = report.cause();
         String id = report.echo().requestText();
         if (report.rejectedRequest != null) {
-            return of(report.rejectedRequest, reason, text(reason), recent, execId, report.timeMs());
+            return of(report.rejectedRequest, reason, text(reason), null, recent, execId, report.timeMs());
         }
         return switch (type) {
             case MsgType.ORDER_SINGLE ->

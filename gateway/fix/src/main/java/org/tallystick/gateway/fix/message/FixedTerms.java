@@ -35,7 +35,9 @@ final class FixedTerms {
         require(FixValues.side(request) == order.side(), FixFields.SIDE);
         require(FixValues.isShortSale(request) == order.flags().shortSale(), FixFields.SIDE);
         require(!closes || order.flags().reduceOnly(), PositionEffect.FIELD);
-        require(type.isRestatedBy(FixFields.get(request, FixFields.ORD_TYPE)), FixFields.ORD_TYPE);
+        require(
+                type.isRestatedBy(FixFields.get(request, FixFields.ORD_TYPE), NewOrders.instructionsOf(request)),
+                FixFields.ORD_TYPE);
         if (request.isSetField(FixFields.TIME_IN_FORCE) || FixOrderType.isOnClose(request)) {
             require(NewOrders.timeInForce(request) == order.timeInForce(), FixFields.TIME_IN_FORCE);
         }

@@ -153,15 +153,14 @@ public final class OrderCommands {
         return request.isSetField(Account.FIELD) || reference.hasOneAccount(participantId);
     }
 
-    /** Reads how a cancel, replace or status request names its order, and checks its other tags. */
+    /** Reads how a cancel, replace or status request names its order. */
     public NamedOrder named(Message request, int clOrdIdTag) {
-        NamedOrder named = new NamedOrder(request, clOrdIdTag, reference, recent, participantId);
-        TagCheck.require(request, reference);
-        return named;
+        return new NamedOrder(request, clOrdIdTag, reference, recent, participantId);
     }
 
     /** The order is null if it is not known. */
     public long cancel(NamedOrder named, ExecutionReportDecoder order) {
+        TagCheck.require(named.request, reference);
         if (order != null) {
             named.requireDescribes(order);
         }
@@ -170,6 +169,7 @@ public final class OrderCommands {
 
     public long status(Message request) {
         NamedOrder named = named(request, FixFields.CL_ORD_ID);
+        TagCheck.require(request, reference);
         ExecutionReportDecoder order = named.known == null ? null : named.known.execution();
         return send(request, OrdStatusReqID.FIELD, named.begin(session, order, false)::status);
     }
@@ -191,12 +191,14 @@ public final class OrderCommands {
 
     /** Replaces a live order. {@code bustedQty} is what the exchange counts as filled, and the client no longer does. */
     public long replace(NamedOrder named, ExecutionReportDecoder order, long bustedQty, ExpiryDates dates) {
+        TagCheck.require(named.request, reference);
         requireRestated(named, order, dates);
         return replace(named, order, bustedQty);
     }
 
     /** Replaces an order that has ended, or that has no attribute which the request could contradict. */
     public long replaceUnlisted(NamedOrder named) {
+        TagCheck.require(named.request, reference);
         return replace(named, named.known == null ? null : named.known.execution(), 0);
     }
 

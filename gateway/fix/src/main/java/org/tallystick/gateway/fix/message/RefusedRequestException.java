@@ -11,9 +11,18 @@ public final class RefusedRequestException extends RuntimeException {
     /** Of a quote whose entries are all rejected: the groups that list them. Else null. */
     transient FixBody quoteGroups;
 
+    /** Of a cancel or replace: the report of its order, if the exchange has listed it. Else null. */
+    transient ExchangeReport order;
+
     public RefusedRequestException(RejectReason reason, String why) {
         super(reason + ": " + why, null, false, false);
         this.reason = reason;
+    }
+
+    /** States the order that the request has named, so that the response has its id and status. */
+    public RefusedRequestException about(ExchangeReport named) {
+        order = named;
+        return this;
     }
 
     public RejectReason reason() {

@@ -5,7 +5,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.tallystick.client.ExchangeSession;
-import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.fix.message.ExchangeReport;
 import org.tallystick.gateway.fix.message.ExpiryDates;
@@ -70,7 +69,17 @@ final class ChangeRequests {
     }
 
     private RequestStep cancelOf(NamedOrder named, ExchangeReport order) {
-        return new Command(() -> recent.onSent(named.request, commands.cancel(named, executionOf(order))));
+        return command(named, order, () -> commands.cancel(named, order == null ? null : order.execution()));
+    }
+
+    private RequestStep command(NamedOrder named, ExchangeReport order, LongSupplier sender) {
+        return new Command(() -> {
+            try {
+                return recent.onSent(named.request, sender.getAsLong());
+            } catch (RefusedRequestException refusal) {
+                throw refusal.about(order);
+            }
+        });
     }
 
     RequestStep replace(Message request, ExpiryDates dates) {
@@ -96,15 +105,16 @@ final class ChangeRequests {
                         RejectReason.UNKNOWN_ORDER,
                         "no live order has this id now; if it had the id before a replace, state its OrderID(37)");
             }
-            return new Command(() -> recent.onSent(request, commands.replaceUnlisted(named)));
+            return command(named, null, () -> commands.replaceUnlisted(named));
         });
     }
 
     /** The new OrderQty(38) leaves out the order's busted fills, so they must be known first. */
     private RequestStep afterBusts(NamedOrder named, ExchangeReport order, long includedSeq, ExpiryDates dates) {
-        RequestStep command = new Command(() -> recent.onSent(
-                named.request,
-                commands.replace(named, order.execution(), recent.busts.quantityOf(order.orderId()), dates)));
+        RequestStep command = command(
+                named,
+                order,
+                () -> commands.replace(named, order.execution(), recent.busts.quantityOf(order.orderId()), dates));
         if (!recent.busts.isEnabled()) {
             return command;
         }
@@ -123,10 +133,6 @@ final class ChangeRequests {
         return report != null
                 && report.isOrderOf(session.sessionId())
                 && report.execution().leavesQty() > 0;
-    }
-
-    private static ExecutionReportDecoder executionOf(ExchangeReport report) {
-        return report == null ? null : report.execution();
     }
 
     private RequestStep lookUp(NamedOrder named, Function<OrderLookup, RequestStep> next) {

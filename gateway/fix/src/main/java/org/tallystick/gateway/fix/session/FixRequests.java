@@ -57,6 +57,7 @@ import quickfix.Message;
 import quickfix.field.Account;
 import quickfix.field.MassStatusReqID;
 import quickfix.field.MassStatusReqType;
+import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.NoOrders;
 import quickfix.field.NoQuoteEntries;
@@ -253,7 +254,9 @@ final class FixRequests {
                     "OrigSendingTime(122) is before the scheduled reset at " + Instant.ofEpochMilli(periodStartMs)
                             + ", so this request is not applied again");
         }
-        checkAge(request, FixFields.timeMs(header, SendingTime.FIELD) - firstSentMs);
+        if (FixFields.number(header, MsgSeqNum.FIELD) < logon.number()) {
+            checkAge(request, FixFields.timeMs(header, SendingTime.FIELD) - firstSentMs);
+        }
     }
 
     /** Rejects an order, replace or quote that has waited so long that the market may have left its prices. */
@@ -262,7 +265,7 @@ final class FixRequests {
             throw new RefusedRequestException(
                     RejectReason.BAD_VALUE,
                     "the request is stale: it was first sent " + TimeUnit.MILLISECONDS.toSeconds(ageMs)
-                            + " s ago, and was never applied. If it still holds, send it as a new message");
+                            + " s ago, and is not applied. If it still holds, send it as a new message");
         }
     }
 

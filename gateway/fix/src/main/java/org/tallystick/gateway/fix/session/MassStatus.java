@@ -63,12 +63,12 @@ final class MassStatus {
         hasLoss = true;
     }
 
-    /** Takes any report of the session. Only those of a list have no number. */
+    /** Takes any report of the session. A page has no numbers, but the rejection of its request has. */
     void onReport(ExchangeReport report) {
-        if (report.number() > 0) {
-            isRejected |= clientSeq > 0 && report.header().clientSeq() == clientSeq;
+        if (clientSeq <= 0 || report.header().clientSeq() != clientSeq) {
             return;
         }
+        isRejected |= report.number() > 0;
         ExecutionReportDecoder order = report.execution();
         if (order != null && isWanted.test(order)) {
             orders.put(order.orderId(), report);

@@ -138,7 +138,7 @@ final class RouteSlots {
     void onListed(ExchangeReport report) {
         if (listing != null) {
             listedNs = System.nanoTime();
-            listing.onListed(report);
+            listing.onReport(report);
         }
     }
 

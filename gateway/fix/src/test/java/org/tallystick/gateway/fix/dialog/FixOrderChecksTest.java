@@ -74,7 +74,8 @@ class FixOrderChecksTest extends FixDialogs {
         firm.send("AF", "584=s|585=7|311=ABC").expect("35=j");
         firm.send("V", "262=v|263=0|264=0|267=1|269=0|146=1|55=$S|167=OPT").expect("35=Y|281=0");
         firm.send("x", "320=x|559=4|167=FOR").expect("35=y|146=1|55=EUR/USD");
-        firm.cancel("11=x|41=a|54=1|167=OPT").expect("150=4");
+        firm.cancel("11=x|41=a|54=1|167=OPT").expect("35=9|39=0|58=UNKNOWN_INSTRUMENT: tag 167*");
+        firm.cancel("11=x|41=a|54=1|167=CS").expect("150=4");
     }
 
     @Test

@@ -174,8 +174,8 @@ final class FixFuzzTest {
                 switch (FixFields.typeOf(request)) {
                     case "D" -> commands.newOrder(request, ExchangeSession.ABSENT, datesOf(request));
                     case "E" -> commands.newList(request, ExchangeSession.ABSENT, datesOf(request));
-                    case "F" -> commands.cancel(request);
-                    case "G" -> commands.replace(request, 0, datesOf(request));
+                    case "F" -> commands.cancel(commands.named(request, 41), null);
+                    case "G" -> commands.replaceUnlisted(commands.named(request, 41));
                     case "H" -> commands.status(request);
                     case "q" -> commands.massCancel(request);
                     case "i", "Z" -> commands.quotes(request, new QuoteNotes()).send(ExchangeSession.ABSENT);
