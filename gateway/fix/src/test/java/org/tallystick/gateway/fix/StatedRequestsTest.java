@@ -72,16 +72,25 @@ class StatedRequestsTest extends SmallRingCase {
     }
 
     @Test
-    void shouldFindAnOrderByAnEarlierIdOnlyIfTheReplaceCannotContradictIt() throws IOException {
+    void shouldCompareWithAnOrderThatIsNamedByAnEarlierId() throws IOException {
         try (RawFixClient owner = buyer("").logOn(withoutFeed);
                 RawFixClient other = buyer("desk").logOn(withoutFeed)) {
             String orderId = field(send(owner, "D", "11=a$|54=1|38=1|40=2|44=9").expect("150=0"), 37);
             send(owner, "G", "11=b$|41=a$|54=1|38=2|40=2|44=9").expect("150=5");
             send(owner, "D", "11=s$|54=2|38=1|40=2|44=11").expect("150=0");
 
-            send(other, "G", "11=c$|41=a$|54=2|38=3|40=2|44=12").expect("35=9|102=1");
-            send(other, "G", "11=c$|41=a$|54=2|38=3|40=2|44=12|37=" + orderId).expect("35=9");
-            send(other, "G", "11=c$|41=a$|54=1|38=3|40=2|44=9|37=" + orderId).expect("150=5|38=3");
+            send(other, "G", "11=c$|41=a$|54=2|38=3|40=2|44=12").expect("35=0");
+            other.expect(CONTRADICTS + "|434=2|37=" + orderId);
+            send(other, "F", "11=c$|41=a$|54=2").expect("35=0");
+            other.expect(CONTRADICTS + "|434=1|37=" + orderId);
+            send(other, "G", "11=c$|41=a$|54=1|38=3|40=2|44=9").expect("35=0");
+            other.expect("150=5|38=3");
+
+            send(other, "F", "11=x|41=never|54=1").expect("35=9|11=x|41=never|434=1|102=1");
+            send(other, "G", "11=y|41=never|54=1|38=3|40=2|44=9").expect("35=9|11=y|41=never|434=2|102=1");
+            other.logOut();
+            // Both count as applied, so no ResendRequest follows the Logon.
+            other.logOn(withFeed).logOut();
         }
     }
 

@@ -360,6 +360,11 @@ public final class ExchangeReport implements Outgoing {
         return echoOffset == 0 ? "" : RequestKinds.typeOf(echo().requestKind());
     }
 
+    /** Whether it responds to the gateway's search for the order of that request. */
+    boolean isOfSearch() {
+        return echoOffset != 0 && RequestKinds.isSearch(echo().requestKind());
+    }
+
     /** The QuoteResponseLevel(301) of that request. */
     ResponseLevel responseLevel() {
         return echoOffset == 0 ? ResponseLevel.UNSTATED : RequestKinds.levelOf(echo().requestKind());

@@ -174,6 +174,18 @@ public final class OrderCommands {
         return send(request, OrdStatusReqID.FIELD, named.begin(session, order, false)::status);
     }
 
+    /**
+     * Asks for the order of a cancel or replace, which the exchange finds by any id that it has had. A rejection is the
+     * response to that request. The request itself is not applied yet, so this has the number before it.
+     */
+    public long search(NamedOrder named) {
+        return session.numbered(
+                FixFields.number(named.request.getHeader(), MsgSeqNum.FIELD) - 1,
+                RequestKinds.ofSearchFor(FixFields.typeOf(named.request)),
+                FixValues.id(named.request, FixFields.CL_ORD_ID),
+                named.begin(session, null, false)::status);
+    }
+
     /** Whether a replace has the values of an order in all attributes that it cannot change. */
     public boolean isRestated(NamedOrder named, ExecutionReportDecoder order, ExpiryDates dates) {
         try {

@@ -116,7 +116,7 @@ public final class ReportWriter {
         String cause = report.cause();
         String id = echo == null ? null : echo.requestText();
         return switch (report.templateId()) {
-            case ExecutionReportDecoder.TEMPLATE_ID -> execution(report, cause, id);
+            case ExecutionReportDecoder.TEMPLATE_ID -> report.isOfSearch() ? null : execution(report, cause, id);
             case OrderCancelRejectDecoder.TEMPLATE_ID -> cancelReject(report, id);
             case MassCancelReportDecoder.TEMPLATE_ID -> mass.massCancel(report, eventId(report.eventSeq()));
             case MassQuoteReportDecoder.TEMPLATE_ID -> mass.quote(report, id, sendsMakerTags);
@@ -403,7 +403,7 @@ public final class ReportWriter {
         OrderCancelRejectDecoder reject = report.as(new OrderCancelRejectDecoder());
         String named = reject.origClOrdText().isEmpty() ? FixFields.NONE : reject.origClOrdText();
         ExchangeReport ended = recent.ended(reject);
-        if (reject.responseTo() == ChangeKind.STATUS) {
+        if (reject.responseTo() == ChangeKind.STATUS && !report.isOfSearch()) {
             return (ended == null || !reference.hasDecimals(ended)
                             ? noOrder(named, reject.instrumentId(), reject.reason(), report.timeMs())
                             : status(ended, report.eventSeq()))
@@ -424,7 +424,7 @@ public final class ReportWriter {
         }
         // The history has no id of a cancel.
         String clOrdId = id != null ? id : reject.clOrdText().isEmpty() ? named : reject.clOrdText();
-        String type = reject.responseTo() == ChangeKind.CANCEL
+        String type = reject.responseTo() == ChangeKind.CANCEL || MsgType.ORDER_CANCEL_REQUEST.equals(report.cause())
                 ? MsgType.ORDER_CANCEL_REQUEST
                 : MsgType.ORDER_CANCEL_REPLACE_REQUEST;
         return FixRejects.change(type, clOrdId, named, orderId, status)

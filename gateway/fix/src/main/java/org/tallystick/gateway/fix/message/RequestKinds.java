@@ -21,7 +21,20 @@ final class RequestKinds {
     private static final int FIRST_WITH_LEVEL = 16;
     private static final int LEVELS = ResponseLevel.UNSTATED.ordinal();
 
+    // The status request that finds the order of a cancel, and that of a replace.
+    private static final int BEFORE_CANCEL = '<';
+    private static final int BEFORE_REPLACE = '>';
+
     private RequestKinds() {}
+
+    /** The kind of the status request that finds the order for a cancel or replace. */
+    static int ofSearchFor(String type) {
+        return MsgType.ORDER_CANCEL_REQUEST.equals(type) ? BEFORE_CANCEL : BEFORE_REPLACE;
+    }
+
+    static boolean isSearch(int kind) {
+        return kind == BEFORE_CANCEL || kind == BEFORE_REPLACE;
+    }
 
     static int of(String type) {
         return type.length() == 1 ? type.charAt(0) : LONGER.indexOf(type) + 1;
@@ -34,6 +47,9 @@ final class RequestKinds {
     }
 
     static String typeOf(int kind) {
+        if (isSearch(kind)) {
+            return kind == BEFORE_CANCEL ? MsgType.ORDER_CANCEL_REQUEST : MsgType.ORDER_CANCEL_REPLACE_REQUEST;
+        }
         if (levelOf(kind) != ResponseLevel.UNSTATED) {
             return WITH_LEVEL.get(indexOf(kind) / LEVELS);
         }

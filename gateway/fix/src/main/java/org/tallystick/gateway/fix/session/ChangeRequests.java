@@ -1,5 +1,6 @@
 package org.tallystick.gateway.fix.session;
 
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -13,8 +14,10 @@ import org.tallystick.gateway.fix.message.NamedOrder;
 import org.tallystick.gateway.fix.message.OrderCommands;
 import org.tallystick.gateway.fix.message.RecentOrders;
 import org.tallystick.gateway.fix.message.RefusedRequestException;
+import org.tallystick.gateway.fix.session.RequestStep.Answers;
 import org.tallystick.gateway.fix.session.RequestStep.Command;
 import org.tallystick.gateway.fix.session.RequestStep.Later;
+import org.tallystick.gateway.fix.session.RequestStep.Question;
 import quickfix.Message;
 import quickfix.field.OrigClOrdID;
 
@@ -34,6 +37,12 @@ final class ChangeRequests {
 
     /** Null unless a long list may serve further requests. */
     private OrderLookup last;
+
+    /** The clientSeq of the status request in flight; not positive without one. */
+    private long searchSeq;
+
+    /** The report of the last such request; null before it comes, and if it was lost. */
+    private ExchangeReport searchReport;
 
     /** {@code eventSeq} returns the newest event that the session knows of. */
     ChangeRequests(
@@ -65,7 +74,14 @@ final class ChangeRequests {
         }
         return entry == null && isOwnAndLive(named.known)
                 ? cancelOf(named, named.known)
-                : lookUp(named, lookup -> cancelOf(named, lookup.find(named)));
+                : lookUp(named, lookup -> cancelListed(named, lookup));
+    }
+
+    private RequestStep cancelListed(NamedOrder named, OrderLookup lookup) {
+        ExchangeReport order = lookup.find(named);
+        return order != null || lookup.holdsForAll(named::describes)
+                ? cancelOf(named, order)
+                : search(named, found -> cancelOf(named, found));
     }
 
     private RequestStep cancelOf(NamedOrder named, ExchangeReport order) {
@@ -100,12 +116,9 @@ final class ChangeRequests {
                 return afterBusts(named, order, lookup.list.eventSeq(), dates);
             }
             // The exchange rejects the replace of an order that has ended, and finds an order by its earlier ids.
-            if (named.known == null && !lookup.holdsForAll(each -> commands.isRestated(named, each, dates))) {
-                throw new RefusedRequestException(
-                        RejectReason.UNKNOWN_ORDER,
-                        "no live order has this id now; if it had the id before a replace, state its OrderID(37)");
-            }
-            return command(named, null, () -> commands.replaceUnlisted(named));
+            return named.known != null || lookup.holdsForAll(each -> commands.isRestated(named, each, dates))
+                    ? command(named, null, () -> commands.replaceUnlisted(named))
+                    : search(named, found -> afterBusts(named, found, found.eventSeq(), dates));
         });
     }
 
@@ -150,17 +163,38 @@ final class ChangeRequests {
         });
     }
 
+    /** For an order that is not listed under the stated id. If it is live, a Heartbeat takes the number of its status. */
+    private RequestStep search(NamedOrder named, Function<ExchangeReport, RequestStep> next) {
+        LongSupplier sender = () -> {
+            searchReport = null;
+            searchSeq = commands.search(named);
+            return searchSeq;
+        };
+        return new Question(sender, Later.afterExchange(() -> searchSeq <= 0, () -> {
+            if (searchReport == null) {
+                throw new RefusedRequestException(
+                        RejectReason.WORK_PENDING, "the order was not found in time; ask again");
+            }
+            return searchReport.execution() == null ? Answers.of(List.of()) : next.apply(searchReport);
+        }));
+    }
+
     void onTimer(long nowNs) {
         last = last != null && last.isReusable(nowNs) ? last : null;
     }
 
     void onReport(ExchangeReport report) {
+        if (searchSeq > 0 && report.header().clientSeq() == searchSeq) {
+            searchReport = report;
+            searchSeq = 0;
+        }
         if (pending != null) {
             pending.list.onReport(report);
         }
     }
 
     void onReportsLost() {
+        searchSeq = 0;
         if (pending != null) {
             pending.list.onReportsLost();
         }

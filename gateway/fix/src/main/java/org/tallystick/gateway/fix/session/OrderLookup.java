@@ -14,7 +14,7 @@ import org.tallystick.gateway.fix.message.NamedOrder;
 
 /**
  * The live orders of one account in one instrument, listed to find the order that a request names. A status request
- * would be shorter, but its report takes a MsgSeqNum(34).
+ * would be shorter, but its report takes a MsgSeqNum(34), and so a message to the client.
  */
 final class OrderLookup {
     /** Most orders that are kept beside the named one. */

@@ -24,6 +24,7 @@ import org.tallystick.gateway.fix.session.RequestStep.Answers;
 import org.tallystick.gateway.fix.session.RequestStep.Command;
 import org.tallystick.gateway.fix.session.RequestStep.Later;
 import org.tallystick.gateway.fix.session.RequestStep.Listed;
+import org.tallystick.gateway.fix.session.RequestStep.Question;
 import org.tallystick.gateway.fix.session.RequestStep.Reply;
 import quickfix.Message;
 import quickfix.field.MsgSeqNum;
@@ -201,10 +202,11 @@ final class RequestLine {
             return false;
         }
         if (entry.step instanceof Command command) {
-            return offer(() -> routes.prepare(entry.request, entry.route)
-                            ? command.sender().getAsLong()
-                            : 0)
-                    > 0;
+            return command(entry, command.sender());
+        }
+        if (entry.step instanceof Question question) {
+            entry.step = command(entry, question.sender()) ? question.next() : question;
+            return false;
         }
         if (entry.step instanceof Reply reply) {
             FixBody message = FixRoute.apply(entry.route, reply.message());
@@ -225,6 +227,10 @@ final class RequestLine {
                         entry.number,
                         answers.isReset() ? restart : () -> session.note(answers.count(), false, entry.mark, NO_TEXT),
                         () -> routed(entry, answers));
+    }
+
+    private boolean command(Entry entry, LongSupplier sender) {
+        return offer(() -> routes.prepare(entry.request, entry.route) ? sender.getAsLong() : 0) > 0;
     }
 
     /** Takes numbers for messages. The log keeps {@code resent}, which has the last of these numbers in a resend. */

@@ -11,6 +11,9 @@ sealed interface RequestStep {
     /** Sends one command to the exchange, and returns what the session does. Its reports are the response. */
     record Command(LongSupplier sender) implements RequestStep {}
 
+    /** Sends a command whose report the next step needs. */
+    record Question(LongSupplier sender, RequestStep next) implements RequestStep {}
+
     /** Responds with a message that the log keeps, so that any gateway can send it again. */
     record Reply(FixBody message) implements RequestStep {}
 
