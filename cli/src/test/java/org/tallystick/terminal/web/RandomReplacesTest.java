@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.BlockingClient;
@@ -57,6 +58,7 @@ import org.tallystick.testing.WebClient;
  * A replace is rejected and changes nothing, or its order then has every attribute that it states. That holds for each
  * interface, and whichever session has entered the order. Prices stay away from the market at 100, so nothing trades.
  */
+@Tag("slow")
 final class RandomReplacesTest {
     private static final String OPERATOR = "OPERATOR";
     private static final String ALICE = "ALICE";

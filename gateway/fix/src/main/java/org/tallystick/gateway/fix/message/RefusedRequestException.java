@@ -20,9 +20,8 @@ public final class RefusedRequestException extends RuntimeException {
     }
 
     /** States the order that the request has named, so that the response has its id and status. */
-    public RefusedRequestException about(ExchangeReport named) {
+    public void about(ExchangeReport named) {
         order = named;
-        return this;
     }
 
     public RejectReason reason() {

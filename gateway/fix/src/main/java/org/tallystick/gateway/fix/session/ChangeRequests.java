@@ -93,7 +93,8 @@ final class ChangeRequests {
             try {
                 return recent.onSent(named.request, sender.getAsLong());
             } catch (RefusedRequestException refusal) {
-                throw refusal.about(order);
+                refusal.about(order);
+                throw refusal;
             }
         });
     }
