@@ -120,7 +120,6 @@ export class OrderPreview {
     const answer = this.#wanted ? this.known(asset, asked) : {};
     showRows(this.figures[0], isCleared ? moneyRows(asset, values, answer) : []);
     showRows(this.figures[1], isCleared && isDerivative(asset) ? positionRows(asset, answer) : []);
-    this.error.hidden = !answer.error;
     setText(this.error, answer.error?.message);
     this.#findings.show(findings);
     if (this.#answered?.key !== this.#wanted?.key) this.#load();

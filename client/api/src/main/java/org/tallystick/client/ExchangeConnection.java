@@ -6,6 +6,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
@@ -16,7 +17,6 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.access.AccessRefusedException;
-import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.ExchangeFullException;
 import org.tallystick.client.access.OutdatedSiteException;
 import org.tallystick.client.access.Takeovers;
@@ -244,21 +244,20 @@ public final class ExchangeConnection implements AutoCloseable {
      * @return this connection
      */
     public ExchangeConnection recoverFrom(Supplier<EventStreamConfig> history) {
-        recoveries.source = Objects.requireNonNull(history, "history");
-        recoveries.isExpected = () -> true;
-        return this;
+        return recoverFrom(history, () -> true);
     }
 
     /**
-     * Recovers reports from the feed processes of an endpoint.
+     * As {@link #recoverFrom(Supplier)}, for an exchange that may run without a feed process.
      *
-     * @param exchange the endpoint that has made this connection
+     * @param history    asked whenever reports are missing; its feeds and its key count
+     * @param isExpected asked then too; if false, each feed process is tried only once
      * @return this connection
      */
     @InternalApi
-    public ExchangeConnection recoverThrough(ExchangeEndpoint exchange) {
-        recoveries.isExpected = exchange::hasHistory;
-        recoveries.source = exchange::eventStreamConfig;
+    public ExchangeConnection recoverFrom(Supplier<EventStreamConfig> history, BooleanSupplier isExpected) {
+        recoveries.source = Objects.requireNonNull(history, "history");
+        recoveries.isExpected = isExpected;
         return this;
     }
 

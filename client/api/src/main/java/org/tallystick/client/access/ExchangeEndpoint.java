@@ -56,7 +56,7 @@ public interface ExchangeEndpoint {
      */
     default ExchangeConnection connect(String principal, ConnectionListener listener) {
         return ExchangeConnection.connect(connectionConfig(principal), listener, takeovers())
-                .recoverThrough(this);
+                .recoverFrom(this::eventStreamConfig, this::hasHistory);
     }
 
     /**
@@ -67,7 +67,7 @@ public interface ExchangeEndpoint {
      */
     default ExchangeConnection open(String principal, ConnectionListener listener) {
         return ExchangeConnection.open(connectionConfig(principal), listener, takeovers())
-                .recoverThrough(this);
+                .recoverFrom(this::eventStreamConfig, this::hasHistory);
     }
 
     /**

@@ -322,7 +322,7 @@ class BinaryGatewayTest {
         Arrays.fill(unknownKind, unknownKind.length - ReaderRequestDecoder.BLOCK_LENGTH, unknownKind.length, (byte) 0);
         assertEquals("LOGON_REJECTED BAD_VALUE", connect().send(unknownKind).goodbye());
         assertEquals(
-                "UNAVAILABLE, retry",
+                "UNAVAILABLE HISTORY_LOST, retry",
                 connect().send(BinaryClient.hello(OWN_VIEW, alice, to -> {})).goodbye());
     }
 
@@ -466,7 +466,7 @@ class BinaryGatewayTest {
                     () -> connect(plain, null).send(Arrays.copyOf(hello, 1_100)).goodbye());
             assertTrue(
                     goodbye.matches(
-                            "BAD_FRAME|FRAME_TOO_LONG|UNEXPECTED_MESSAGE|LOGON_REJECTED \\w+|(UNAVAILABLE|FINISHED), retry"),
+                            "BAD_FRAME|FRAME_TOO_LONG|UNEXPECTED_MESSAGE|LOGON_REJECTED \\w+|(UNAVAILABLE( HISTORY_LOST)?|FINISHED), retry"),
                     goodbye);
         });
     }

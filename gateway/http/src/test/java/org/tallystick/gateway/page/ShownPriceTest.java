@@ -127,7 +127,8 @@ class ShownPriceTest extends WithEther {
                 .click(YES);
         page.shows("#ask-error", "2.0 are still open")
                 .shows("#ask-title", "Close long 2.0")
-                .shows("#close-qty", "2.0");
+                .shows("#close-qty", "2.0")
+                .shows(ASK, "The book has no bids");
         page.click("#ask-no").wasTold("2.0 are still open");
 
         quote(BUY, "1", "1990");
