@@ -423,7 +423,7 @@ final class NodeParts {
     private void afterTimer(ExchangeEngine engine) {
         rules.onTimer(engine);
         if (blocks != null) {
-            blocks.onTimer(engine);
+            blocks.onTimer(engine.blocks());
             memory.onTimer(engine);
         }
     }

@@ -12,7 +12,7 @@ import org.agrona.DirectBuffer;
 import org.tallystick.node.driver.DriverNotices;
 
 /** A node's own connection to the leader, as any client has one. It connects by itself, again and again. */
-public final class OwnConnection implements AutoCloseable {
+public final class OwnConnection implements BlockReporter.Connection, AutoCloseable {
     private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** Between two looks: it carries a message a second or so. */
@@ -65,6 +65,12 @@ public final class OwnConnection implements AutoCloseable {
         return DriverNotices.readAll(aeron);
     }
 
+    @Override
+    public void reconnect() {
+        drop(System.nanoTime());
+    }
+
+    @Override
     public boolean offer(DirectBuffer buffer, int length) {
         return cluster != null && !cluster.isClosed() && cluster.offer(buffer, 0, length) > 0;
     }
