@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.codecs.internal.Doorbell;
 
@@ -156,10 +157,20 @@ final class DutyCycle {
             innermost.waitsSinceNs = nowNs;
         } else if (nowNs - innermost.waitsSinceNs > longestWaitNs) {
             // So it happens where an election is broken off while the service joins the log.
-            String text = "it has waited for " + TimeUnit.NANOSECONDS.toSeconds(longestWaitNs) + " s, and " + outer.name
-                    + " waits for it: an election that was aborted, or a machine that is overloaded";
-            throw failStop.fail(innermost.name, new StartAnewException(text));
+            throw failWait(innermost.name, outer.name);
         }
+    }
+
+    /** How long an agent may wait while another waits for that agent. */
+    Duration longestWait() {
+        return Duration.ofNanos(longestWaitNs);
+    }
+
+    /** Asks for a restart because {@code waiting} has blocked {@code blocked} too long. For any thread, to throw. */
+    AgentTerminationException failWait(String waiting, String blocked) {
+        String text = "it has waited for " + TimeUnit.NANOSECONDS.toSeconds(longestWaitNs) + " s, and " + blocked
+                + " waits for it: an election that was aborted, or a machine that is overloaded";
+        return failStop.fail(waiting, new StartAnewException(text));
     }
 
     /** Whoever waits got something: it does not wait in vain. */

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -24,6 +25,8 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.AtomicBuffer;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SystemNanoClock;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.access.ArchiveGuard;
@@ -325,12 +328,27 @@ final class NodeParts {
                             ? () -> capture.run() + exchange.betweenCallbacks()
                             : capture);
         } else {
-            if (clusteredService instanceof ExchangeService exchange) {
-                service.idleStrategySupplier(new BetweenRounds(
-                        config.threading()::newIdleStrategy, node.times().watching(exchange::betweenCallbacks)));
-            }
+            LogJoinTimeout join =
+                    new LogJoinTimeout(this::isJoiningLog, dutyCycle.longestWait(), SystemNanoClock.INSTANCE, () -> {
+                        throw dutyCycle.failWait(SERVICE, CONSENSUS);
+                    });
+            Supplier<IdleStrategy> strategies =
+                    () -> join.watching(config.threading().newIdleStrategy());
+            service.idleStrategySupplier(
+                    clusteredService instanceof ExchangeService exchange
+                            ? new BetweenRounds(strategies, node.times().watching(exchange::betweenCallbacks))
+                            : strategies);
             container = ClusteredServiceContainer.launch(service);
         }
+    }
+
+    /** Whether the election is in a step that hands the leader's log to the service. For any thread. */
+    private boolean isJoiningLog() {
+        if (!node.isStarted()) {
+            return false;
+        }
+        ElectionState state = ElectionState.get(consensus().electionStateCounter());
+        return state == ElectionState.FOLLOWER_LOG_AWAIT || state == ElectionState.FOLLOWER_CATCHUP_AWAIT;
     }
 
     private void launchConsensus(NodeContexts contexts, NodeStorage storage, EmptyStart emptyStart) {
