@@ -77,7 +77,7 @@ public final class FixDictionary {
     /** What incoming messages are parsed and checked with. */
     public static DataDictionary load() {
         try {
-            return new DataDictionary(new ByteArrayInputStream(xml().getBytes(StandardCharsets.UTF_8)));
+            return new IndexedDictionary(new ByteArrayInputStream(xml().getBytes(StandardCharsets.UTF_8)));
         } catch (ConfigError e) {
             throw new IllegalStateException(e);
         }

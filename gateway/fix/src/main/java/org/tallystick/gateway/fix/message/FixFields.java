@@ -62,7 +62,7 @@ public final class FixFields {
     static final int EXEC_TYPE = 150;
     static final int ORD_STATUS = 39;
 
-    private static final int LAST_STOCK_TAG = 956;
+    static final int LAST_STOCK_TAG = 956;
 
     /** The fields that FIX states in another way than the exchange. */
     private static final Set<String> TRANSLATED = Set.of(

@@ -3,6 +3,7 @@ package org.tallystick.gateway.fix.session;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,7 +43,10 @@ final class IncomingMessage extends Message {
     private FieldException fault;
     private String statedTime;
 
-    /** Parses a message whose length and checksum are right. */
+    /** Null during parsing, and for a faulty message. */
+    private transient FieldIndex index;
+
+    /** Parses a message whose length and checksum are right. The result is indexed, so its fields must not be changed. */
     static IncomingMessage of(String text, DataDictionary dictionary) throws InvalidMessage {
         IncomingMessage message = new IncomingMessage();
         try {
@@ -64,6 +68,8 @@ final class IncomingMessage extends Message {
         if (message.header.isSetField(ApplVerID.FIELD)) {
             message.header.setString(ApplVerID.FIELD, ApplVerID.FIX44);
         }
+        message.index = new FieldIndex(message.fields.values());
+        ((IncomingHeader) message.header).index();
         return message;
     }
 
@@ -157,6 +163,16 @@ final class IncomingMessage extends Message {
     }
 
     @Override
+    public boolean isSetField(int tag) {
+        return index == null ? super.isSetField(tag) : index.get(tag) != null;
+    }
+
+    @Override
+    public Optional<String> getOptionalString(int tag) {
+        return index == null ? super.getOptionalString(tag) : Optional.ofNullable(index.get(tag));
+    }
+
+    @Override
     public FieldException getException() {
         return fault == null ? super.getException() : fault;
     }
@@ -175,6 +191,22 @@ final class IncomingMessage extends Message {
     private static final class IncomingHeader extends Header {
         private static final long serialVersionUID = 1;
         private static final String FORM = "00000000-00:00:00.000";
+
+        private transient FieldIndex index;
+
+        void index() {
+            index = new FieldIndex(fields.values());
+        }
+
+        @Override
+        public boolean isSetField(int tag) {
+            return index == null ? super.isSetField(tag) : index.get(tag) != null;
+        }
+
+        @Override
+        public Optional<String> getOptionalString(int tag) {
+            return index == null ? super.getOptionalString(tag) : Optional.ofNullable(index.get(tag));
+        }
 
         @Override
         public LocalDateTime getUtcTimeStamp(int tag) throws FieldNotFound {

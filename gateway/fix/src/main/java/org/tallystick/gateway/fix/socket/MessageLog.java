@@ -33,6 +33,9 @@ public final class MessageLog implements AutoCloseable {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z '").withZone(ZoneOffset.UTC);
 
+    /** What the log shows for each byte. A lookup is faster than branches, which mispredict at each field's end. */
+    private static final byte[] PRINTABLE = printable();
+
     private final Path file;
     private final long fileBytes;
     private final Consumer<String> warnings;
@@ -89,10 +92,18 @@ public final class MessageLog implements AutoCloseable {
     private void put(byte[] text) {
         int count = Math.min(text.length, MOST_LINE_BYTES);
         for (int i = 0; i < count; i++) {
-            byte next = text[i];
-            buffer[length + i] = next >= ' ' && next <= '~' ? next : (byte) (next == FixBody.SOH ? '|' : '?');
+            buffer[length + i] = PRINTABLE[text[i] & 0xFF];
         }
         length += count;
+    }
+
+    private static byte[] printable() {
+        byte[] table = new byte[256];
+        for (int i = 0; i < table.length; i++) {
+            table[i] = (byte) (i >= ' ' && i <= '~' ? i : '?');
+        }
+        table[FixBody.SOH] = '|';
+        return table;
     }
 
     public void flush() {

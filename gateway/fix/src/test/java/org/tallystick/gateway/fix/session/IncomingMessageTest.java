@@ -2,10 +2,17 @@ package org.tallystick.gateway.fix.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.gateway.fix.message.FixBody;
+import org.tallystick.gateway.fix.message.FixDictionary;
+import org.tallystick.gateway.fix.message.FixFields;
+import quickfix.DataDictionary;
 import quickfix.FieldException;
+import quickfix.FieldMap;
 import quickfix.FieldNotFound;
+import quickfix.InvalidMessage;
 import quickfix.Message;
 import quickfix.field.SendingTime;
 
@@ -26,6 +33,29 @@ final class IncomingMessageTest {
             })
     void shouldReadASendingTimeAsQuickFixDoes(String text) throws FieldNotFound {
         assertEquals(read(new Message(), text), read(new IncomingMessage(), text));
+    }
+
+    @Test
+    void shouldFindTheSameFieldsAsQuickFixDoes() throws InvalidMessage {
+        String text =
+                "8=FIX.4.4|9=0|35=D|34=2|49=A|52=20280102-03:04:05.678|56=B|11=x|453=1|448=p|55=S|9999=own|10=000|"
+                        .replace('|', FixBody.SOH);
+        DataDictionary dictionary = FixDictionary.load();
+        Message plain = new Message();
+        plain.fromString(text, dictionary, true, false);
+
+        Message indexed = IncomingMessage.of(text, dictionary);
+
+        assertEquals("own", FixFields.get(indexed, 9999));
+        for (int tag = 0; tag < 10_000; tag++) {
+            assertSameField(plain, indexed, tag);
+            assertSameField(plain.getHeader(), indexed.getHeader(), tag);
+        }
+    }
+
+    private static void assertSameField(FieldMap expected, FieldMap actual, int tag) {
+        assertEquals(expected.isSetField(tag), actual.isSetField(tag), "tag " + tag);
+        assertEquals(expected.getOptionalString(tag), actual.getOptionalString(tag), "tag " + tag);
     }
 
     private static String read(Message message, String text) throws FieldNotFound {
