@@ -21,6 +21,7 @@
     <module>cluster-node</module>
     <module>client</module>
     <module>test-support</module>
+    <module>research</module>
     <module>archive-tools/store</module>
     <module>archive-tools</module>
     <module>gateway</module>

@@ -18,7 +18,6 @@
     <module>api</module>
     <module>admin</module>
     <module>embedded</module>
-    <module>flow</module>
     <module>connector</module>
     <module>examples</module>
   </modules>

@@ -39,7 +39,7 @@ class ModuleArrowsTest {
             new Arrows("client/admin", "admin", "codecs client-api", ""),
             new Arrows("client/embedded", "embedded", "codecs engine node client-api", "io.aeron"),
             new Arrows(
-                    "client/flow",
+                    "research",
                     "flow",
                     "codecs engine node client-api embedded",
                     "org.HdrHistogram com.github.luben.zstd" + JACKSON),

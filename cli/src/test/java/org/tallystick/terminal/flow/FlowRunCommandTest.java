@@ -50,7 +50,7 @@ final class FlowRunCommandTest {
 
     @Test
     void shouldReportLiquidationsUnderTheRulesAskedFor() throws IOException {
-        Path example = Path.of("../client/flow/src/test/resources/golden/solvency/example.flow.csv");
+        Path example = Path.of("../research/src/test/resources/golden/solvency/example.flow.csv");
 
         assertEquals(ExitCodes.DONE, run(example, "--out", results, "--rules", "3"), err::toString);
         assertEquals(ExitCodes.DONE, run(example, "--out", results), err::toString);

@@ -35,7 +35,7 @@ final class TestFlow {
 
     /** Copies a golden case of clearing into a new folder. */
     static TestFlow cleared(Path folder, String name) throws IOException {
-        Path golden = Path.of("../../client/flow/src/test/resources/golden/clearing");
+        Path golden = Path.of("../../research/src/test/resources/golden/clearing");
         TestFlow made = new TestFlow(Files.createDirectories(folder));
         Files.copy(golden.resolve(name + ".flow.csv"), made.flow);
         Files.copy(golden.resolve("instruments.csv"), made.instruments);

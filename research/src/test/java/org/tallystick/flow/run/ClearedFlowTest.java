@@ -30,7 +30,7 @@ import org.tallystick.node.Durability;
 /** The files that a flow with assets leaves, in the engine alone and in a whole exchange. */
 @Timeout(300)
 final class ClearedFlowTest {
-    private static final Path SHARED = Path.of(System.getProperty("tallystick.cases", "../../../shared"));
+    private static final Path SHARED = Path.of(System.getProperty("tallystick.cases", "../../shared"));
     private static final Path GOLDEN = Path.of("src/test/resources/golden/clearing");
     private static final List<String> FILES =
             List.of("balances.csv", "positions.csv", "trades.csv", "refusals.csv", "book.csv");

@@ -75,14 +75,14 @@ final class GoldenCasesTest {
     @Test
     void shouldHaveTheCasesThatTheRulesName() throws IOException {
         List<String> names = Pattern.compile("`([a-z-]+/[a-z-]+)`")
-                .matcher(Files.readString(Path.of("../../docs/reference/matching-rules.md"))
-                        + Files.readString(Path.of("../../docs/reference/protection.md"))
-                        + Files.readString(Path.of("../../docs/operating/calendars.md"))
-                        + Files.readString(Path.of("../../docs/operating/changes.md"))
-                        + Files.readString(Path.of("../../docs/reference/clearing.md")))
+                .matcher(Files.readString(Path.of("../docs/reference/matching-rules.md"))
+                        + Files.readString(Path.of("../docs/reference/protection.md"))
+                        + Files.readString(Path.of("../docs/operating/calendars.md"))
+                        + Files.readString(Path.of("../docs/operating/changes.md"))
+                        + Files.readString(Path.of("../docs/reference/clearing.md")))
                 .results()
                 .map(found -> found.group(1))
-                .filter(name -> !Files.isDirectory(Path.of("../..", name)))
+                .filter(name -> !Files.isDirectory(Path.of("..", name)))
                 .toList();
         assertTrue(names.size() > 50, names::toString);
         names.forEach(name -> assertTrue(Files.exists(ROOT.resolve(name + FLOW)), name));

@@ -4,7 +4,7 @@
 
   <parent>
     <groupId>org.tallystick</groupId>
-    <artifactId>tallystick-client</artifactId>
+    <artifactId>tallystick</artifactId>
     <version>0.5.0</version>
   </parent>
 
