@@ -11,7 +11,7 @@
   <artifactId>tallystick-admin</artifactId>
 
   <name>tallystick-admin</name>
-  <description>Administration of an exchange of several shards: placement, common ids and partial results.</description>
+  <description>Administration of an exchange of several shards: placement, common ids, partial results, and the relay of transfers.</description>
 
   <dependencies>
     <dependency>
