@@ -17,6 +17,7 @@
 
   <modules>
     <module>bom</module>
+    <module>base</module>
     <module>codecs</module>
     <module>cluster-node</module>
     <module>client</module>

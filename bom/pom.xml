@@ -21,6 +21,11 @@
     <dependencies>
       <dependency>
         <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-base</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
         <artifactId>tallystick-codecs</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -26,6 +26,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-base</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.agrona</groupId>
       <artifactId>agrona</artifactId>
     </dependency>

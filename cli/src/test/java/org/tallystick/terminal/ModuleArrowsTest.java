@@ -31,6 +31,7 @@ class ModuleArrowsTest {
 
     /** From the bottom up. Nothing may use the command line. */
     private static final List<Arrows> MODULES = List.of(
+            new Arrows("base", "base", "", ""),
             new Arrows("codecs", "codecs", "", ""),
             new Arrows("cluster-node/engine", "engine", "codecs", ""),
             new Arrows(
@@ -93,7 +94,7 @@ class ModuleArrowsTest {
      * What a module may use.
      *
      * @param name of its artifact, after {@code tallystick-}
-     * @param modules the names of ours
+     * @param modules the names of ours, besides base
      * @param libraries the packages of others
      */
     private record Arrows(String folder, String name, String modules, String libraries) {
@@ -143,7 +144,7 @@ class ModuleArrowsTest {
                 .results()
                 .filter(found -> !found.group(2).contains("<scope>test</scope>"))
                 .map(found -> found.group(1))
-                .filter(name -> !words(module.modules).contains(name))
+                .filter(name -> !words("base " + module.modules).contains(name))
                 // The gateway only loads a service from them.
                 .filter(name -> !(module.name.equals("gateway") && name.equals("archive-tools")))
                 .toList();
@@ -154,7 +155,7 @@ class ModuleArrowsTest {
     @ParameterizedTest
     @MethodSource("modules")
     void shouldUseOnlyWhatItMay(Arrows module) {
-        Set<String> ours = words(module.name + " " + module.modules);
+        Set<String> ours = words("base " + module.name + " " + module.modules);
         String[] libraries = words(FOR_ALL + module.libraries).stream()
                 .map(name -> name + "..")
                 .toArray(String[]::new);

@@ -14,7 +14,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
-import org.tallystick.codecs.internal.NativeLibraries;
+import org.tallystick.base.NativeLibraries;
 
 /** How a file is compressed, as its first bytes say. */
 enum Compression {

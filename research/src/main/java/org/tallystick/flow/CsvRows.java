@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
+import org.tallystick.base.Spelling;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.InternalApi;
-import org.tallystick.codecs.internal.Spelling;
 import org.tallystick.codecs.schema.CsvText;
 
 /**

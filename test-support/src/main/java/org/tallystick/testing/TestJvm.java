@@ -3,7 +3,7 @@ package org.tallystick.testing;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.tallystick.codecs.JvmFlags;
+import org.tallystick.base.JvmFlags;
 
 /** Describes a process that runs on the JDK and the class path of this test. */
 public final class TestJvm {

@@ -32,7 +32,7 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.agrona.IoUtil;
 import org.tallystick.archive.proof.SealFolder;
-import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.node.storage.DataFolder;
 
 /** What a backup holds beside the record: settings, file-based API tokens and the seal. Earlier releases wrote none. */

@@ -12,8 +12,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.tallystick.codecs.internal.AtomicFile;
-import org.tallystick.codecs.internal.OwnerOnly;
+import org.tallystick.base.AtomicFile;
+import org.tallystick.base.OwnerOnly;
 import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.StorageException;
 

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.base.InheritedCollector;
 import org.tallystick.codecs.EventStreamFormat;
-import org.tallystick.codecs.internal.InheritedCollector;
 import org.tallystick.node.storage.CurrentFrame;
 import org.tallystick.node.storage.StorageException;
 

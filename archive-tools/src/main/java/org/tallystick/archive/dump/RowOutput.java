@@ -6,7 +6,7 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.tallystick.codecs.internal.OwnerOnly;
+import org.tallystick.base.OwnerOnly;
 import org.tallystick.codecs.schema.ByteText;
 
 /** Where rows go: a file or the standard output. A reader that closes its end of a pipe ends the output, which is no failure. */

@@ -28,7 +28,7 @@ import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
-import org.tallystick.codecs.internal.OwnerOnly;
+import org.tallystick.base.OwnerOnly;
 import org.tallystick.codecs.schema.Names;
 
 /** Writes a node's recording to files, a table each, through a temporary DuckDB file, so that memory is bounded. */

@@ -12,6 +12,8 @@ import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.StartNotices;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
+import org.tallystick.base.BackgroundIdle;
+import org.tallystick.base.Pulse;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig;
@@ -25,8 +27,6 @@ import org.tallystick.client.access.Takeovers;
 import org.tallystick.client.internal.EventRecord;
 import org.tallystick.client.internal.NodeEvents;
 import org.tallystick.client.internal.WholeRecord;
-import org.tallystick.codecs.internal.BackgroundIdle;
-import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.node.ClientDriver;
 

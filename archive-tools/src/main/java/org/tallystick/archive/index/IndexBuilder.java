@@ -18,7 +18,7 @@ import org.tallystick.archive.replay.FrameHandler;
 import org.tallystick.archive.replay.LogReplay;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
-import org.tallystick.codecs.internal.OwnerOnly;
+import org.tallystick.base.OwnerOnly;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.storage.StorageException;
 

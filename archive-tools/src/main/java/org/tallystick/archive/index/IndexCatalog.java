@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.codecs.Xxh64;
-import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.codecs.snapshot.SnapshotHeaderDecoder;
 import org.tallystick.node.storage.StorageException;
 

@@ -18,9 +18,9 @@ import org.agrona.IoUtil;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.proof.SealGenerations;
 import org.tallystick.archive.proof.SealOrigin;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.client.seal.SealText;
 import org.tallystick.client.seal.SignedCheckpoint;
-import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.node.storage.DataFolder;
 
 /**

@@ -34,10 +34,10 @@ import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.proof.SealGenerations;
 import org.tallystick.archive.proof.SealOrigin;
 import org.tallystick.archive.proof.SealState;
+import org.tallystick.base.AtomicFile;
+import org.tallystick.base.Daemons;
+import org.tallystick.base.SourceAddress;
 import org.tallystick.client.seal.SealKey;
-import org.tallystick.codecs.internal.AtomicFile;
-import org.tallystick.codecs.internal.Daemons;
-import org.tallystick.codecs.internal.SourceAddress;
 
 /**
  * Keeps a copy of a seal for a gateway that has no sealer beside it. The copy follows one {@link SealServer}, and the next if that

@@ -22,7 +22,7 @@ import org.agrona.CloseHelper;
 import org.tallystick.archive.proof.GrowingTree;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.proof.SealGenerations;
-import org.tallystick.codecs.internal.Daemons;
+import org.tallystick.base.Daemons;
 
 /**
  * Serves a seal's directory, without the signing key, to the {@link SealMirror}s of gateways. The salt is secret, so a client

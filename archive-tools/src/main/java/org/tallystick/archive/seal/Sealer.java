@@ -12,6 +12,7 @@ import org.tallystick.archive.proof.SealState;
 import org.tallystick.archive.proof.SealedRestore;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.Text;
+import org.tallystick.base.Pulse;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
@@ -21,7 +22,6 @@ import org.tallystick.client.FrameReader;
 import org.tallystick.codecs.events.BlockEndedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.GenesisAppliedDecoder;
-import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.codecs.schema.Names;
 
 /**

@@ -5,9 +5,9 @@ import io.aeron.CommonContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import org.tallystick.base.Addresses;
+import org.tallystick.base.SourceAddress;
 import org.tallystick.client.access.ClientKey;
-import org.tallystick.codecs.internal.Addresses;
-import org.tallystick.codecs.internal.SourceAddress;
 import org.tallystick.node.Member;
 
 /** Host and port of the control channel of a node's archive, and the key that opens it, or null. */

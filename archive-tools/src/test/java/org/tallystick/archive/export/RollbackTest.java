@@ -35,7 +35,7 @@ import org.tallystick.archive.scenario.SolventDay;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.store.ShardedStore;
 import org.tallystick.archive.table.ExportOptions;
-import org.tallystick.codecs.JvmFlags;
+import org.tallystick.base.JvmFlags;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.testing.Release;
 import org.tallystick.testing.TestJvm;

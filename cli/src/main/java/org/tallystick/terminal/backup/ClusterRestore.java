@@ -23,7 +23,7 @@ import org.tallystick.archive.backup.AttachmentSources;
 import org.tallystick.archive.backup.Attachments;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.restore.Restore;
-import org.tallystick.codecs.internal.OwnerOnly;
+import org.tallystick.base.OwnerOnly;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.embedded.ShardFile;

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.tallystick.archive.restore.Restore;
-import org.tallystick.codecs.internal.Daemons;
+import org.tallystick.base.Daemons;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeConfig;

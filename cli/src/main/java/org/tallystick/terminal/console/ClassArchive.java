@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.tallystick.codecs.internal.InheritedCollector;
+import org.tallystick.base.InheritedCollector;
 
 /**
  * Adds the classes that a command has loaded to the class-data archive from which later commands start. The launcher chooses

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
-import org.tallystick.codecs.internal.Daemons;
+import org.tallystick.base.Daemons;
 import org.tallystick.node.memory.CollectorWatch;
 
 /**

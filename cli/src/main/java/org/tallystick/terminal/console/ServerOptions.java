@@ -2,7 +2,7 @@ package org.tallystick.terminal.console;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import org.tallystick.codecs.internal.Addresses;
+import org.tallystick.base.Addresses;
 import picocli.CommandLine.Option;
 
 /** The options of every gateway: where it listens, and where it keeps its files. Each command states its defaults. */

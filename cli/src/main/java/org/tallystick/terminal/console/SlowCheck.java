@@ -3,7 +3,7 @@ package org.tallystick.terminal.console;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.tallystick.codecs.internal.Daemons;
+import org.tallystick.base.Daemons;
 
 /** A check that may hang, as on a dead network disk. It runs on demand, on another thread, so that probes still respond. */
 public final class SlowCheck<T> {

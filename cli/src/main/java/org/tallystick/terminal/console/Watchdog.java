@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.tallystick.codecs.internal.Daemons;
-import org.tallystick.codecs.internal.Pulse;
+import org.tallystick.base.Daemons;
+import org.tallystick.base.Pulse;
 
 /**
  * Keeps systemd's watchdog alive while no working thread hangs; see sd_notify(3). A child process sends the keep-alives: Java has no

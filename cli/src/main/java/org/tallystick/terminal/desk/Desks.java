@@ -12,12 +12,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
+import org.tallystick.base.Daemons;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.MmpReportDecoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
-import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.terminal.console.ConnectionOptions;
 
 /** The connections of one command, or of a whole shell: one for each cluster, key and participant. One thread at a time. */

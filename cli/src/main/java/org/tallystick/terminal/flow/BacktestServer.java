@@ -16,8 +16,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
+import org.tallystick.base.Daemons;
 import org.tallystick.client.access.ExchangeEndpoint;
-import org.tallystick.codecs.internal.Daemons;
 
 /**
  * Serves a backtest until its input ends. It runs the engine alone. When a strategy asks for the gateway or the cluster, it starts

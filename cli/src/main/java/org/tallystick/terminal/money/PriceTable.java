@@ -21,7 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.codecs.internal.Spelling;
+import org.tallystick.base.Spelling;
 import org.tallystick.flow.NumberForm;
 import org.tallystick.terminal.desk.Wording;
 import org.tallystick.terminal.money.PriceLine.Kind;

@@ -20,7 +20,7 @@ import org.jline.reader.Parser;
 import org.jline.reader.SyntaxError;
 import org.jline.reader.impl.DefaultParser;
 import org.jline.terminal.Terminal;
-import org.tallystick.codecs.internal.Daemons;
+import org.tallystick.base.Daemons;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.CommandTree;
 import org.tallystick.terminal.console.ConnectionOptions;

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.codecs.internal.Daemons;
+import org.tallystick.base.Daemons;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.local.Waiting;
 import org.tallystick.node.storage.Reseed;

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.tallystick.codecs.internal.NativeLibraries;
-import org.tallystick.codecs.internal.SourceAddress;
+import org.tallystick.base.NativeLibraries;
+import org.tallystick.base.SourceAddress;
 import org.tallystick.node.Member;
 import org.tallystick.node.local.DetachedJvm;
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
-import org.tallystick.codecs.internal.SourceAddress;
+import org.tallystick.base.SourceAddress;
 import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.codecs.internal.Addresses;
-import org.tallystick.codecs.internal.SourceAddress;
+import org.tallystick.base.Addresses;
+import org.tallystick.base.SourceAddress;
 import org.tallystick.node.NodeSettings;
 
 /** The machines that a venue file names, and which of them run each kind of part. A file without {@code hosts} has none. */

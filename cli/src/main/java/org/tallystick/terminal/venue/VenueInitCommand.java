@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.IoUtil;
-import org.tallystick.codecs.internal.OwnerOnly;
+import org.tallystick.base.OwnerOnly;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.LocalShards;

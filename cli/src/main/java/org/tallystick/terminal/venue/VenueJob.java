@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
-import org.tallystick.codecs.internal.SourceAddress;
+import org.tallystick.base.SourceAddress;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.node.local.Waiting;
 import org.tallystick.terminal.console.ConnectionOptions;

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.tallystick.archive.backup.Attachments;
-import org.tallystick.codecs.internal.AtomicFile;
-import org.tallystick.codecs.internal.OwnerOnly;
+import org.tallystick.base.AtomicFile;
+import org.tallystick.base.OwnerOnly;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.node.local.LocalCluster;
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.function.Consumer;
-import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.node.Durability;
 import org.tallystick.node.NodeSettings;

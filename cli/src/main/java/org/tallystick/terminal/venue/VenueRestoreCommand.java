@@ -18,7 +18,7 @@ import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.backup.BackupBranch;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.NodeSource;
-import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalShards;
 import org.tallystick.terminal.backup.ClusterRestore;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.tallystick.codecs.internal.Addresses;
+import org.tallystick.base.Addresses;
 import org.tallystick.terminal.console.ExitCodes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -3,8 +3,8 @@ package org.tallystick.terminal.web;
 import java.nio.file.Path;
 import java.util.Optional;
 import javax.net.ssl.TrustManager;
+import org.tallystick.base.Addresses;
 import org.tallystick.client.transport.TlsClient;
-import org.tallystick.codecs.internal.Addresses;
 import org.tallystick.terminal.console.SharedOptions;
 import picocli.CommandLine.Option;
 

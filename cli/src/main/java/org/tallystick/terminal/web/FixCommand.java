@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
-import org.tallystick.codecs.internal.OwnerOnly;
+import org.tallystick.base.OwnerOnly;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.TokenSync;

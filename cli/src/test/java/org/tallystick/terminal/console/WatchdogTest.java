@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.codecs.internal.Pulse;
+import org.tallystick.base.Pulse;
 import org.tallystick.testing.Polling;
 
 /** The test's own thread is the one that is watched. It uses CPU time, as in an endless loop or a replay. */

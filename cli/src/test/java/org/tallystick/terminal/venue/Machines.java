@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.tallystick.codecs.JvmFlags;
+import org.tallystick.base.JvmFlags;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.shell.Typed;
 import org.tallystick.testing.Polling;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.codecs.JvmFlags;
+import org.tallystick.base.JvmFlags;
 
 /** Runs the commands of docs/operating/hosts.md in network namespaces. {@link HostsTrial} has the steps. */
 @Tag("process")

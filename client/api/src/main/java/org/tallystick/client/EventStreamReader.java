@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NoOpLock;
+import org.tallystick.base.JvmFlags;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.OutdatedSiteException;
@@ -22,7 +23,6 @@ import org.tallystick.client.transport.ClientCredentials;
 import org.tallystick.client.transport.DriverClient;
 import org.tallystick.client.transport.OwnAddress;
 import org.tallystick.client.transport.RecordedStream;
-import org.tallystick.codecs.JvmFlags;
 import org.tallystick.codecs.types.RejectReason;
 
 /**

@@ -22,12 +22,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.tallystick.base.Addresses;
+import org.tallystick.base.Daemons;
 import org.tallystick.client.protection.Refusal;
 import org.tallystick.client.trading.Dialog;
 import org.tallystick.client.trading.Ending;
 import org.tallystick.codecs.DecimalText;
-import org.tallystick.codecs.internal.Addresses;
-import org.tallystick.codecs.internal.Daemons;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.RejectReason;
 

@@ -15,10 +15,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.tallystick.base.Spelling;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.transport.FeedAddress;
 import org.tallystick.codecs.MessageLimits;
-import org.tallystick.codecs.internal.Spelling;
 import org.tallystick.node.Member;
 import org.tallystick.node.local.LocalCluster;
 

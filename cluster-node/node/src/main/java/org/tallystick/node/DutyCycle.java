@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.IdleStrategy;
-import org.tallystick.codecs.internal.Doorbell;
+import org.tallystick.base.Doorbell;
 
 /**
  * The parts of a node, driven in turn by one thread. A part that waits for another drives the others meanwhile, and is

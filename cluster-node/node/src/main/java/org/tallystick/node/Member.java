@@ -3,7 +3,7 @@ package org.tallystick.node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.tallystick.codecs.internal.Addresses;
+import org.tallystick.base.Addresses;
 
 /** A member's host, and the first, 1 to 65531, of its ports: ingress, consensus, log, catch-up and archive. */
 public record Member(String host, int basePort) {

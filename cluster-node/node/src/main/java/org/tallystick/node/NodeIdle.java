@@ -1,7 +1,7 @@
 package org.tallystick.node;
 
 import org.agrona.concurrent.IdleStrategy;
-import org.tallystick.codecs.internal.Sleeper;
+import org.tallystick.base.Sleeper;
 import org.tallystick.node.driver.HeavyLoad;
 
 /** Idles the node's thread between two duty cycles, as the threading requires. Create and use on that thread. */

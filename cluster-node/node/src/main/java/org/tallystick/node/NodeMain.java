@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.status.CountersReader;
-import org.tallystick.codecs.internal.Pulse;
+import org.tallystick.base.Pulse;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.consensus.ClockRule;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.tallystick.codecs.internal.Daemons;
+import org.tallystick.base.Daemons;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.status.RemoteCluster;
 

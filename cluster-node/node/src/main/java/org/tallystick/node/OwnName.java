@@ -7,8 +7,8 @@ import java.nio.channels.DatagramChannel;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import org.tallystick.codecs.internal.Addresses;
-import org.tallystick.codecs.internal.SourceAddress;
+import org.tallystick.base.Addresses;
+import org.tallystick.base.SourceAddress;
 import org.tallystick.node.driver.HostNames;
 
 /**

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import org.tallystick.codecs.internal.Spelling;
+import org.tallystick.base.Spelling;
 
 /**
  * A properties file that people edit, in UTF-8. A backslash that escapes nothing stays in its value.

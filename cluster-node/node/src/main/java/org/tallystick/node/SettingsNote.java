@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.node.access.Gate;
 
 /** Writes the files that backups and restores need from a node's process: the settings, and the cluster's id. */

@@ -11,7 +11,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.tallystick.codecs.internal.Spelling;
+import org.tallystick.base.Spelling;
 import org.tallystick.node.NodeSettings.Key;
 import org.tallystick.node.storage.Reseed;
 

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
-import org.tallystick.codecs.internal.Sleeper;
+import org.tallystick.base.Sleeper;
 import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.status.StatusReader;
 import org.tallystick.node.warmup.SampleTraders;

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.tallystick.codecs.JvmFlags;
+import org.tallystick.base.JvmFlags;
 import org.tallystick.node.KeylessNode;
 import org.tallystick.node.RunningFile;
 import org.tallystick.node.local.LocalCluster;

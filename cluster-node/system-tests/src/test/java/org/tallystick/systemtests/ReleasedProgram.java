@@ -11,7 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.codecs.JvmFlags;
+import org.tallystick.base.JvmFlags;
 import org.tallystick.testing.Polling;
 import org.tallystick.testing.Release;
 import org.tallystick.testing.TestJvm;

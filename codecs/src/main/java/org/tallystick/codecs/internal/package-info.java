@@ -1,2 +1,2 @@
-/** Shared by nodes, gateways and the client library: waking threads, urgency, and older schemas. Not an API. */
+/** The parts of the protocol that nodes, gateways and the client library share. Not an API. */
 package org.tallystick.codecs.internal;

@@ -22,8 +22,8 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.codecs.MessageLimits;
-import org.tallystick.codecs.internal.AtomicFile;
 
 /**
  * An Ed25519 key pair, of a client or of the nodes. Its file is PKCS #8 in PEM, as {@code openssl genpkey -algorithm

@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.codecs.events.ExchangeRestoredDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
-import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.market.StreamProbe;
 

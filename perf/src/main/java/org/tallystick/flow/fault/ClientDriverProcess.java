@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import org.tallystick.codecs.internal.InheritedCollector;
+import org.tallystick.base.InheritedCollector;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Threading;
 import org.tallystick.node.local.NodeHost;

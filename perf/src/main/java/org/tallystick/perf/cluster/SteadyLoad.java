@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.IdleStrategy;
-import org.tallystick.codecs.internal.WakingIdle;
+import org.tallystick.base.WakingIdle;
 import org.tallystick.perf.rig.Benchmark;
 import org.tallystick.perf.rig.Peer;
 import org.tallystick.perf.rig.Schedule;

@@ -16,7 +16,7 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.tallystick.codecs.internal.WakingIdle;
+import org.tallystick.base.WakingIdle;
 import org.tallystick.perf.rig.Access;
 import org.tallystick.perf.rig.Peer;
 import org.tallystick.perf.rig.PeerLostException;

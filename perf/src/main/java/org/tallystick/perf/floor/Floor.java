@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
-import org.tallystick.codecs.internal.Sleeper;
+import org.tallystick.base.Sleeper;
 import org.tallystick.perf.rig.Compilers;
 import org.tallystick.perf.rig.OpenLoop;
 import org.tallystick.perf.rig.Peer;

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.tallystick.codecs.internal.Sleeper;
+import org.tallystick.base.Sleeper;
 
 /**
  * A process of the floor. It passes each batch on to its followers, writes it, and confirms it to its source once it and

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.tallystick.codecs.internal.InheritedCollector;
+import org.tallystick.base.InheritedCollector;
 
 /** Starts a {@link FloorNode}, which ends with this process at the latest. */
 final class FloorProcess implements AutoCloseable {

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
-import org.tallystick.codecs.internal.Sleeper;
+import org.tallystick.base.Sleeper;
 
 /** What one thread does and times during a phase of the {@link MachineBenchmark}. */
 @FunctionalInterface

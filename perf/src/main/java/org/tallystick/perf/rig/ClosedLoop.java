@@ -3,7 +3,7 @@ package org.tallystick.perf.rig;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.IdleStrategy;
-import org.tallystick.codecs.internal.Sleeper;
+import org.tallystick.base.Sleeper;
 
 /** Keeps a window of messages under way and sends the next when one is answered: the highest rate of a peer. */
 public final class ClosedLoop {

@@ -3,7 +3,7 @@ package org.tallystick.perf.rig;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.IdleStrategy;
-import org.tallystick.codecs.internal.Sleeper;
+import org.tallystick.base.Sleeper;
 
 /**
  * Keeps a sleeping client on its schedule, because its own lateness would count as the exchange's. A thread that waits for a

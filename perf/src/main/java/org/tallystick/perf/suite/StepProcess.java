@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.tallystick.codecs.internal.InheritedCollector;
+import org.tallystick.base.InheritedCollector;
 
 /** Runs each step in a JVM like this one, whose main class takes the arguments; one that hangs takes no other with it. */
 public record StepProcess(String mainClass) implements Step.Runner {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.tallystick.codecs.internal.InheritedCollector;
+import org.tallystick.base.InheritedCollector;
 
 /** Runs commands of one build through its {@code tally} script. Their input and output are files in a folder. */
 record Launcher(Path script, Path folder) {

@@ -3,8 +3,8 @@ package org.tallystick.perf.web;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.tallystick.codecs.JvmFlags;
-import org.tallystick.codecs.internal.InheritedCollector;
+import org.tallystick.base.InheritedCollector;
+import org.tallystick.base.JvmFlags;
 
 /** Runs {@code tally} in another JVM, from this one's class path. */
 public final class TallyProcess {

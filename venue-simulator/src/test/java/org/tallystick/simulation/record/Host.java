@@ -22,7 +22,7 @@ import org.tallystick.archive.seal.SealTerms;
 import org.tallystick.archive.seal.SealWriter;
 import org.tallystick.archive.seal.Sealer;
 import org.tallystick.archive.source.JobProgress;
-import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.storage.RestorePoint;

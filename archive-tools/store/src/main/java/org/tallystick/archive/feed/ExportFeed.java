@@ -16,14 +16,14 @@ import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.RowBatch;
 import org.tallystick.archive.table.RowSink;
 import org.tallystick.archive.table.TableRows;
+import org.tallystick.base.Daemons;
+import org.tallystick.base.Pulse;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.SiteStateChangedDecoder;
-import org.tallystick.codecs.internal.Daemons;
-import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.SiteState;
 

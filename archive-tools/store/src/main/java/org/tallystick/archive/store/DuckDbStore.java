@@ -23,8 +23,8 @@ import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.archive.table.TableRows;
-import org.tallystick.codecs.internal.NativeLibraries;
-import org.tallystick.codecs.internal.OwnerOnly;
+import org.tallystick.base.NativeLibraries;
+import org.tallystick.base.OwnerOnly;
 
 /**
  * A DuckDB file. DuckDB lets one process at a time open it. It needs no indexes: DuckDB keeps the least and the greatest

@@ -14,8 +14,8 @@ import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.ColumnKind;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportTable;
-import org.tallystick.codecs.internal.AtomicFile;
-import org.tallystick.codecs.internal.OwnerOnly;
+import org.tallystick.base.AtomicFile;
+import org.tallystick.base.OwnerOnly;
 import org.tallystick.codecs.schema.CsvText;
 
 /** Writes the rows of an open DuckDB store to files, each under another name until it is complete. Returns their numbers. */

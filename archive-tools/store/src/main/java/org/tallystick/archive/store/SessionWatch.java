@@ -6,7 +6,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.tallystick.codecs.internal.Daemons;
+import org.tallystick.base.Daemons;
 
 /**
  * Ends work that waits for a lost PostgreSQL session. Keep-alives do not suffice: the kernel sends none while data is

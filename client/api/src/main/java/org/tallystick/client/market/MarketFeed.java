@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
@@ -25,7 +26,6 @@ import org.tallystick.client.internal.EventRecord;
 import org.tallystick.client.transport.GatewayAddress;
 import org.tallystick.client.transport.SiteCheck;
 import org.tallystick.codecs.InternalApi;
-import org.tallystick.codecs.internal.AtomicFile;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.SiteState;
 

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemNanoClock;
+import org.tallystick.base.JvmFlags;
 import org.tallystick.client.transport.DriverClient;
 import org.tallystick.client.transport.PublisherLine;
-import org.tallystick.codecs.JvmFlags;
 
 /** Reads the public feed from one or more publishers, into a {@link PacketSequence}. */
 final class PublicFeedReader implements FeedSource {

@@ -5,12 +5,12 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemNanoClock;
+import org.tallystick.base.JvmFlags;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.client.Reconnection;
 import org.tallystick.client.transport.GatewayAddress;
 import org.tallystick.client.transport.GatewayConnection;
 import org.tallystick.client.transport.Gateways;
-import org.tallystick.codecs.JvmFlags;
 import org.tallystick.codecs.feed.FeedPacketDecoder;
 import org.tallystick.codecs.feed.MessageHeaderDecoder;
 

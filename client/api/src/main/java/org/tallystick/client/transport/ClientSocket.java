@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
-import org.tallystick.codecs.internal.Sleeper;
-import org.tallystick.codecs.internal.SourceAddress;
+import org.tallystick.base.Sleeper;
+import org.tallystick.base.SourceAddress;
 
 /** A TCP connection that never waits. Its next bytes wake the thread that read it last. */
 final class ClientSocket implements AutoCloseable {

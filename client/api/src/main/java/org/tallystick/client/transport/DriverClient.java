@@ -11,8 +11,8 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
+import org.tallystick.base.WakingIdle;
 import org.tallystick.codecs.InternalApi;
-import org.tallystick.codecs.internal.WakingIdle;
 
 /** A client of a media driver that may be restarted: then it is dead, and connects anew. Driven by its owner. */
 @InternalApi

@@ -2,8 +2,8 @@ package org.tallystick.client.transport;
 
 import java.net.InetSocketAddress;
 import java.util.List;
+import org.tallystick.base.Addresses;
 import org.tallystick.codecs.InternalApi;
-import org.tallystick.codecs.internal.Addresses;
 
 /** Validates and resolves the {@code host:port} address of a feed process. */
 @InternalApi

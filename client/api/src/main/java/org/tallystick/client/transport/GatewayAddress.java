@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.tallystick.base.Addresses;
 import org.tallystick.codecs.InternalApi;
-import org.tallystick.codecs.internal.Addresses;
 
 /**
  * The addresses of binary gateways, with the certificates, cluster and shard that a client expects. Configurations

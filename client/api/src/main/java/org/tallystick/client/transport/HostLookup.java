@@ -4,8 +4,8 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.tallystick.base.Daemons;
 import org.tallystick.codecs.InternalApi;
-import org.tallystick.codecs.internal.Daemons;
 
 /** Resolves host names on a separate thread, because a name server can take seconds and a poll must not block. */
 @InternalApi

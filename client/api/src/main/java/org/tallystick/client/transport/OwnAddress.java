@@ -8,8 +8,8 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.tallystick.base.SourceAddress;
 import org.tallystick.codecs.InternalApi;
-import org.tallystick.codecs.internal.SourceAddress;
 
 /** Finds this machine's address on the route to a cluster member. Sends nothing to the member, and never blocks. */
 @InternalApi

@@ -7,6 +7,7 @@ import java.nio.ByteOrder;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.base.Sleeper;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.OutdatedSiteException;
@@ -16,7 +17,6 @@ import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderPrefixDecoder;
 import org.tallystick.codecs.feed.ReaderRequestEncoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
-import org.tallystick.codecs.internal.Sleeper;
 
 /**
  * One request to a feed process, directly or through a gateway. Authenticates with the client's key, and returns the

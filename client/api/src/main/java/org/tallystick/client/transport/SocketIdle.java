@@ -2,8 +2,8 @@ package org.tallystick.client.transport;
 
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.base.Sleeper;
 import org.tallystick.codecs.InternalApi;
-import org.tallystick.codecs.internal.Sleeper;
 
 /**
  * An idle strategy that sleeps until a socket that this thread reads has data. Each sleep is limited to between 1 and 4

@@ -7,7 +7,7 @@ import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
 import org.agrona.LangUtil;
 import org.agrona.concurrent.IdleStrategy;
-import org.tallystick.codecs.internal.Doorbell;
+import org.tallystick.base.Doorbell;
 
 /**
  * Lets the node's thread borrow the archive while the archive's thread sleeps, which saves two context switches for

@@ -8,8 +8,8 @@ import io.aeron.driver.PublicationImage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import org.agrona.concurrent.Agent;
+import org.tallystick.base.Doorbell;
 import org.tallystick.codecs.EventStreamFormat;
-import org.tallystick.codecs.internal.Doorbell;
 import org.tallystick.node.internal.DriverStreams;
 
 /**

@@ -19,7 +19,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.CachedNanoClock;
 import org.agrona.concurrent.status.AtomicCounter;
-import org.tallystick.codecs.internal.Sleeper;
+import org.tallystick.base.Sleeper;
 import org.tallystick.node.internal.DriverSockets;
 import org.tallystick.node.internal.DriverStreams;
 

@@ -19,7 +19,7 @@ import java.util.function.Function;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
-import org.tallystick.codecs.internal.SourceAddress;
+import org.tallystick.base.SourceAddress;
 
 /**
  * A sending socket that follows the host names of receivers to new addresses. Aeron resolves a name again only after 5

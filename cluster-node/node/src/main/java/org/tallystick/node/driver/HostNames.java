@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.tallystick.codecs.internal.Addresses;
-import org.tallystick.codecs.internal.Daemons;
+import org.tallystick.base.Addresses;
+import org.tallystick.base.Daemons;
 
 /**
  * Finds the addresses of hosts on other threads, waiting only a moment: a name server that does not answer would hold

@@ -2,8 +2,8 @@ package org.tallystick.node.driver;
 
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
-import org.tallystick.codecs.internal.Doorbell;
-import org.tallystick.codecs.internal.Sleeper;
+import org.tallystick.base.Doorbell;
+import org.tallystick.base.Sleeper;
 
 /**
  * Waiting of a part that is launched on the node's thread, where it drives the others, and then runs on its own. There it

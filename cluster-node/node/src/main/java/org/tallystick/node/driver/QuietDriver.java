@@ -7,9 +7,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.agrona.concurrent.IdleStrategy;
-import org.tallystick.codecs.internal.Doorbell;
-import org.tallystick.codecs.internal.DrivenDriver;
-import org.tallystick.codecs.internal.WakingIdle;
+import org.tallystick.base.Doorbell;
+import org.tallystick.base.DrivenDriver;
+import org.tallystick.base.WakingIdle;
 
 /**
  * Runs a client's media driver, either on a dedicated thread or on the clients' threads. A lock admits one thread at a

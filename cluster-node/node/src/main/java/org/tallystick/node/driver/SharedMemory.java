@@ -17,8 +17,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.agrona.IoUtil;
-import org.tallystick.codecs.internal.Daemons;
-import org.tallystick.codecs.internal.OwnerOnly;
+import org.tallystick.base.Daemons;
+import org.tallystick.base.OwnerOnly;
 
 /**
  * The folder of a media driver, beside a file that its process holds a lock on. Whoever gets the lock knows that the

@@ -17,7 +17,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.tallystick.codecs.internal.Spelling;
+import org.tallystick.base.Spelling;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Member;

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.tallystick.codecs.JvmFlags;
-import org.tallystick.codecs.internal.InheritedCollector;
+import org.tallystick.base.InheritedCollector;
+import org.tallystick.base.JvmFlags;
 import org.tallystick.node.driver.KnownSenders;
 
 /**

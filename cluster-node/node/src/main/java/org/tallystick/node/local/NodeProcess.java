@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.tallystick.codecs.internal.InheritedCollector;
-import org.tallystick.codecs.internal.OwnerOnly;
+import org.tallystick.base.InheritedCollector;
+import org.tallystick.base.OwnerOnly;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.RunningFile;
 

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import org.tallystick.codecs.internal.OwnerOnly;
+import org.tallystick.base.OwnerOnly;
 
 /** A file of lines that is put aside, as {@code name.1}, when it is long enough; of those only the newest are kept. */
 final class RotatingFile implements AutoCloseable {

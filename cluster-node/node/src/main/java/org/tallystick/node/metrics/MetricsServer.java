@@ -7,7 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import org.agrona.concurrent.status.CountersReader;
-import org.tallystick.codecs.internal.Addresses;
+import org.tallystick.base.Addresses;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.CountersFile;
 import org.tallystick.node.memory.MemoryAdvice;

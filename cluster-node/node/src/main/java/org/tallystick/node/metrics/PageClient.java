@@ -8,7 +8,7 @@ import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.tallystick.codecs.internal.SourceAddress;
+import org.tallystick.base.SourceAddress;
 
 /** Reads the pages of a {@link PageServer} at {@code HOST:PORT}. */
 public record PageClient(String address) {

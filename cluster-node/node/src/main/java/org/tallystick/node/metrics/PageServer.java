@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.tallystick.codecs.internal.Daemons;
+import org.tallystick.base.Daemons;
 
 /** Serves a few pages of text over HTTP, on its own thread. */
 public final class PageServer implements AutoCloseable {

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.tallystick.codecs.internal.Daemons;
+import org.tallystick.base.Daemons;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.SiteState;

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.node.consensus.Placement;
 
 /** The site and the preferred site of a node's last start, a line each. Its settings may have changed since. */

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
-import org.tallystick.codecs.internal.SourceAddress;
+import org.tallystick.base.SourceAddress;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeConfig;

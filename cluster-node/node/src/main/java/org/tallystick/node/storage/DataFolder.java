@@ -12,8 +12,8 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.tallystick.codecs.internal.AtomicFile;
-import org.tallystick.codecs.internal.OwnerOnly;
+import org.tallystick.base.AtomicFile;
+import org.tallystick.base.OwnerOnly;
 
 /** The folder of a node's data, held by one process at a time. */
 public final class DataFolder implements AutoCloseable {

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.base.AtomicFile;
 
 /**
  * The size of the cluster in which a node's folder has voted and acknowledged.

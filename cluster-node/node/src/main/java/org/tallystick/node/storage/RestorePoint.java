@@ -8,7 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Optional;
-import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.base.AtomicFile;
 
 /**
  * What a member was restored to, apart from the other members. A note in the node's directory keeps it, so that the members

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.base.AtomicFile;
 
 /** What a node's {@link Scrubber} has found, and how far it is. It is a file, so it outlasts the node, and others can read it. */
 public final class ScrubNote {

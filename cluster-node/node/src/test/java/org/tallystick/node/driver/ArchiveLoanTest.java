@@ -12,8 +12,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.tallystick.codecs.internal.Doorbell;
-import org.tallystick.codecs.internal.WakingIdle;
+import org.tallystick.base.Doorbell;
+import org.tallystick.base.WakingIdle;
 
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ArchiveLoanTest {

@@ -13,7 +13,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.tallystick.codecs.internal.WakingIdle;
+import org.tallystick.base.WakingIdle;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Threading;
 

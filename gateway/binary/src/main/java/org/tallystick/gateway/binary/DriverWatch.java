@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.IdleStrategy;
-import org.tallystick.codecs.internal.DrivenDriver;
-import org.tallystick.codecs.internal.WakingIdle;
+import org.tallystick.base.DrivenDriver;
+import org.tallystick.base.WakingIdle;
 
 /**
  * Runs a media driver without a thread inside Netty's event loop, which then also wakes for the driver's sockets. So a

@@ -25,9 +25,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.agrona.IoUtil;
+import org.tallystick.base.AtomicFile;
+import org.tallystick.base.OwnerOnly;
 import org.tallystick.codecs.InternalApi;
-import org.tallystick.codecs.internal.AtomicFile;
-import org.tallystick.codecs.internal.OwnerOnly;
 
 /** The key and certificate in a PKCS #12 file, which may be replaced while the server runs. Thread-safe. */
 public final class ServerCertificate {

@@ -26,9 +26,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
+import org.tallystick.base.AtomicFile;
+import org.tallystick.base.OwnerOnly;
 import org.tallystick.client.market.ReaderState;
-import org.tallystick.codecs.internal.AtomicFile;
-import org.tallystick.codecs.internal.OwnerOnly;
 
 /**
  * The folder of a feed process: its last two snapshots, and the history up to the newer one. A snapshot is written only

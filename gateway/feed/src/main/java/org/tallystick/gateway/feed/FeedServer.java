@@ -12,12 +12,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.base.Pulse;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.transport.FeedAddress;
-import org.tallystick.codecs.internal.Pulse;
 
 /**
  * One feed process: the public feed, snapshots for new readers, and each participant's own view with its history. If

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.IoUtil;
+import org.tallystick.base.OwnerOnly;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReaderState;
-import org.tallystick.codecs.internal.OwnerOnly;
 
 /**
  * Fills the gaps that damage has left in a history. It reads the events from the first one, on a thread of its own,

@@ -5,11 +5,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.base.Doorbell;
+import org.tallystick.base.Pulse;
+import org.tallystick.base.WakingIdle;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.internal.EventRecord;
-import org.tallystick.codecs.internal.Doorbell;
-import org.tallystick.codecs.internal.Pulse;
-import org.tallystick.codecs.internal.WakingIdle;
 import org.tallystick.gateway.common.Worker;
 
 /** Feeds a market from the event stream of a running exchange, on a thread of its own. */

@@ -21,6 +21,7 @@ import org.tallystick.archive.store.HistoryStart;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Id;
 import org.tallystick.archive.table.ExportColumn.Text;
+import org.tallystick.base.Doorbell;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.calendar.ExpiryDate;
@@ -32,7 +33,6 @@ import org.tallystick.client.protection.Owner;
 import org.tallystick.client.protection.Protection;
 import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
-import org.tallystick.codecs.internal.Doorbell;
 import org.tallystick.codecs.types.Side;
 
 /** The market for any thread. It changes a transaction at a time, and of what it hands out, only the terms of an {@link Asset} change. */

@@ -15,7 +15,7 @@ import java.util.zip.CheckedOutputStream;
 import org.agrona.IoUtil;
 import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.ExportTable;
-import org.tallystick.codecs.internal.AtomicFile;
+import org.tallystick.base.AtomicFile;
 
 /**
  * The file from which gateways start. All gateways of a cluster have the same market after the same event, so those of one folder

@@ -18,7 +18,7 @@ import org.eclipse.jetty.websocket.core.CoreSession;
 import org.eclipse.jetty.websocket.core.Frame;
 import org.eclipse.jetty.websocket.core.FrameHandler;
 import org.eclipse.jetty.websocket.core.OpCode;
-import org.tallystick.codecs.internal.Doorbell;
+import org.tallystick.base.Doorbell;
 import org.tallystick.gateway.http.TimeDecimals;
 
 /** The frames of one socket. Jetty's threads bring requests; the hub's thread takes them, writes and closes. Only the answers to orders are written by the thread that has them. */

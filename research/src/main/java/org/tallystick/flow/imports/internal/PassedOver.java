@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.tallystick.codecs.internal.Spelling;
+import org.tallystick.base.Spelling;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.imports.ImportCounts;

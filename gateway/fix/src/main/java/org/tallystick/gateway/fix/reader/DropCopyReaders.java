@@ -9,13 +9,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.CloseHelper;
+import org.tallystick.base.Doorbell;
+import org.tallystick.base.Pulse;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.market.MarketFeed;
-import org.tallystick.codecs.internal.Doorbell;
-import org.tallystick.codecs.internal.Pulse;
 import org.tallystick.gateway.fix.message.ExchangeReport;
 
 /** Follows the views of the participants that have a drop copy session, on one thread. */

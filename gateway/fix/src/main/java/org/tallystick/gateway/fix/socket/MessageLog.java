@@ -12,7 +12,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
-import org.tallystick.codecs.internal.OwnerOnly;
+import org.tallystick.base.OwnerOnly;
 import org.tallystick.gateway.common.Secrets;
 import org.tallystick.gateway.fix.message.FixBody;
 

@@ -1,4 +1,4 @@
-package org.tallystick.codecs.internal;
+package org.tallystick.base;
 
 import java.lang.invoke.VarHandle;
 import java.util.ArrayList;

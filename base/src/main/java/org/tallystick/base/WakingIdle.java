@@ -1,4 +1,4 @@
-package org.tallystick.codecs.internal;
+package org.tallystick.base;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

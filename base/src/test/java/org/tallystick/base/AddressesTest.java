@@ -1,4 +1,4 @@
-package org.tallystick.codecs.internal;
+package org.tallystick.base;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

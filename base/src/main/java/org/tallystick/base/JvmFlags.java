@@ -1,4 +1,4 @@
-package org.tallystick.codecs;
+package org.tallystick.base;
 
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
