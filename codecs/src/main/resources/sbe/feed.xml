@@ -96,7 +96,7 @@
         <field name="aggressor" id="2446" type="AggressorSide"/>
         <field name="busted" id="2" type="uint8"/>
     </sbe:message>
-    <sbe:message name="NewerEvent" id="9" sinceVersion="3" description="The rest of its item is an event, or empty. The next item is a substitute for older readers: apply only one of the two">
+    <sbe:message name="NewerEvent" id="9" sinceVersion="3" description="The rest of its item is an event, or empty. The next item is its substitute: apply only one of the two">
         <field name="sinceVersion" id="1" type="uint16" description="The first schema version whose readers should use this one"/>
     </sbe:message>
     <sbe:message name="EventTime" id="10" sinceVersion="3" description="In a snapshot: the time of the events that follow, which gives the age of an external price">
@@ -127,7 +127,7 @@
     </sbe:message>
     <sbe:message name="ReaderRequest" id="21" description="The one request of a connection">
         <field name="leastSeq" id="1" type="Count" description="The answer must include this event"/>
-        <field name="greatestSeq" id="2" type="Count" description="A state of the whole market must include no later event. FOLLOW, ORDER and DROP_COPY: the reader's schema version; 2^63 - 1 stands for 2"/>
+        <field name="greatestSeq" id="2" type="Count" description="A state of the whole market must include no later event. FOLLOW, ORDER and DROP_COPY: the reader's schema version, at least 4"/>
         <field name="fromSeq" id="3" type="Sequence" description="FOLLOW: the past is wanted from this event on"/>
         <field name="fromReportSeq" id="4" type="Count" description="FOLLOW: and only from this drop copy number on; 0 also asks for the events about money"/>
         <field name="orderId" id="37" type="OptionalOrderId" description="ORDER: one of the three ids"/>

@@ -52,9 +52,9 @@ public final class MarketReader {
             Thread.sleep(5);
         }
         var client = new BlockingClient<>(
-                ExchangeConnection.connect(ConnectionConfig.of(args[0], args[1], "FIRM4").key(key), new ConnectionListener() {}),
+                ExchangeConnection.connect(ConnectionConfig.of(args[0], args[1], "FIRM").key(key), new ConnectionListener() {}),
                 new SleepingMillisIdleStrategy(1)::idle, TIMEOUT, IllegalStateException::new);
-        var session = client.attach(SessionConfig.of("FIRM4", input.readLine()), new SessionListener() {});
+        var session = client.attach(SessionConfig.of("FIRM", input.readLine()), new SessionListener() {});
         System.out.println(client.list(session.listing().begin(ListKind.LIMITS), ListedLimitDecoder::new).stream()
                 .map(limit -> limit.limitKind().name()).sorted().toList());
         ClearedInstrument listed = new Treasury<>(client).ledger().instrument(1);

@@ -7,21 +7,17 @@ import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
+import org.tallystick.client.access.ClientKey;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 
-/** Arguments: media driver, ingress, participant, account, key file or nothing. Obeys its input, and prints reports. Compiles with every release. */
+/** Arguments: media driver, ingress, participant, account, key file. Obeys its input, and prints reports. */
 public final class OrderClient implements SessionListener {
     public static void main(String[] args) throws Exception {
-        ConnectionConfig way = ConnectionConfig.of(args[0], args[1], args[2]);
-        if (!args[4].isEmpty()) {
-            Class<?> key = Class.forName("org.tallystick.client.access.ClientKey");
-            Object own = key.getMethod("read", Path.class).invoke(null, Path.of(args[4]));
-            way = (ConnectionConfig) ConnectionConfig.class.getMethod("key", key).invoke(way, own);
-        }
+        ConnectionConfig way = ConnectionConfig.of(args[0], args[1], args[2]).key(ClientKey.read(Path.of(args[4])));
         var connection = ExchangeConnection.connect(way, new ConnectionListener() {});
         SessionConfig config = SessionConfig.of(args[2], "desk").fromReportSeq(1);
         ExchangeSession session = connection.openSession(config, new OrderClient());
@@ -32,14 +28,13 @@ public final class OrderClient implements SessionListener {
             switch (words[0]) {
                 case "wait" -> Thread.sleep(work > 0 ? 0 : 5);
                 case "replay" -> session = connection.openSession(config, new OrderClient());
-                case "list" -> call(call(session, "listing"), "requestPage");
                 case "cancel" -> {
-                    while (session.massCancel(Integer.parseInt(args[3]), 1, 1, Side.SELL) < 0) {
+                    while (session.massCancel(Integer.parseInt(args[3]), 1, 1, Side.BUY) < 0) {
                         connection.poll();
                     }
                 }
                 case "bundle" -> {
-                    call(connection, "beginBundle");
+                    connection.beginBundle();
                     order(session, args[3], "SELL", "1", "10000", "0");
                     order(session, args[3], "SELL", "60", "10000", "0");
                 }
@@ -51,11 +46,6 @@ public final class OrderClient implements SessionListener {
                 }
             }
         }
-    }
-
-    /** For methods that the oldest release lacks. */
-    private static Object call(Object target, String method) throws Exception {
-        return target.getClass().getMethod(method).invoke(target);
     }
 
     /** The words are side, quantity, price and flags. */

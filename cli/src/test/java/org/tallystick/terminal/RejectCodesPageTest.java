@@ -14,14 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
-import org.tallystick.codecs.Rules;
-import org.tallystick.codecs.entry.ExecutionReportEncoder;
-import org.tallystick.codecs.entry.MessageHeaderEncoder;
-import org.tallystick.codecs.internal.MessageVersions;
 import org.tallystick.codecs.schema.Reasons;
-import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.RejectReason;
@@ -47,10 +41,7 @@ final class RejectCodesPageTest {
                 page,
                 "## Cancel reasons",
                 known(CancelReason.values())
-                        .map(each -> row(
-                                describe(each, each.value()),
-                                rule("OrderCancelled", each),
-                                older(each, each.value()))));
+                        .map(each -> row(describe(each, each.value()), rule("OrderCancelled", each))));
         page = withRows(
                 page,
                 "## Termination reasons",
@@ -69,8 +60,7 @@ final class RejectCodesPageTest {
                         describe(reason, reason.value()),
                         rule("", reason),
                         ApiException.statusOf(reason),
-                        fix(reason).equals(fix(RejectReason.NONE)) ? "" : fix(reason),
-                        older(reason, reason.value())));
+                        fix(reason).equals(fix(RejectReason.NONE)) ? "" : fix(reason)));
     }
 
     private static String describe(Enum<?> code, int number) {
@@ -89,31 +79,6 @@ final class RejectCodesPageTest {
     private static String fix(RejectReason reason) {
         return FixRejects.ofOrder(reason) + "/" + FixRejects.ofChange(reason) + "/" + FixRejects.ofQuote(reason) + "/"
                 + FixRejects.ofMessage(reason);
-    }
-
-    /** The substitutes of a code, each with the newest schema version that receives it. */
-    private static String older(Enum<?> code, int number) {
-        String type = code.getDeclaringClass().getSimpleName();
-        List<String> substitutes = new ArrayList<>();
-        WireMessage report = SCHEMA.message("ExecutionReport");
-        int offset = MessageHeaderEncoder.ENCODED_LENGTH
-                + report.field(code instanceof CancelReason ? "cancelReason" : "rejectReason")
-                        .offset();
-        UnsafeBuffer bytes = new UnsafeBuffer(new byte[1024]);
-        new ExecutionReportEncoder()
-                .wrapAndApplyHeader(bytes, 0, new MessageHeaderEncoder())
-                .taggedTermsCount(0);
-        bytes.putByte(offset, (byte) number);
-        int newer = number;
-        for (int version = Rules.NEWEST.schemaVersion(); version >= 0; version--) {
-            MessageVersions.orderEntry().downgrade(bytes, 0, report.length(bytes, 0), version);
-            int value = Byte.toUnsignedInt(bytes.getByte(offset));
-            if (value != newer) {
-                substitutes.add("v" + version + " `" + SCHEMA.valueName(type, value) + "`");
-            }
-            newer = value;
-        }
-        return String.join(", ", substitutes);
     }
 
     private static Stream<String> gatewayCodes() throws IOException {

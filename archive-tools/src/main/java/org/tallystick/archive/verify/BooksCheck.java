@@ -16,7 +16,6 @@ import org.tallystick.codecs.events.MoneyHoldChangedDecoder;
 import org.tallystick.codecs.events.RunSettledDecoder;
 import org.tallystick.codecs.events.SiteStateChangedDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
-import org.tallystick.codecs.internal.MessageVersions;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
@@ -140,8 +139,7 @@ final class BooksCheck {
         if (!message.fits(event.buffer(), event.offset(), event.length())) {
             throw new Imbalance("it is too short", "all its fields");
         }
-        if (MessageVersions.events().ofValues(event.buffer(), event.offset(), event.length())
-                == MessageVersions.UNKNOWN) {
+        if (message.hasUnknownValue(event.buffer(), event.offset())) {
             throw new Imbalance("it has an invalid value: one that no enumeration has", "values that an engine gives");
         }
         try {

@@ -16,6 +16,7 @@ import org.tallystick.archive.replay.FrameHandler;
 import org.tallystick.archive.replay.LogReplay;
 import org.tallystick.archive.replay.RecordedMarket;
 import org.tallystick.archive.source.NodeFolder;
+import org.tallystick.codecs.internal.StatedSchema;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.node.RunningFile;
 import org.tallystick.testing.Polling;
@@ -67,7 +68,7 @@ final class HostileLogTest {
         AeronCluster.AsyncConnect connecting = AeronCluster.asyncConnect(new AeronCluster.Context()
                 .aeronDirectoryName(aeronFolder)
                 .ingressChannel("aeron:ipc?term-length=16m")
-                .egressChannel("aeron:ipc"));
+                .egressChannel(StatedSchema.addTo("aeron:ipc")));
         AeronCluster[] connected = new AeronCluster[1];
         until(market, () -> (connected[0] = connecting.poll()) != null);
         return connected[0];

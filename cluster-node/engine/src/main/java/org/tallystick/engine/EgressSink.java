@@ -30,12 +30,6 @@ public interface EgressSink {
     /** A participant was closed. */
     default void onClosed(Participant participant) {}
 
-    /** An account is liquidated by the event with this number, which its {@code LiquidationReport} names. */
-    default void onLiquidation(int accountId, long eventSeq) {}
-
-    /** An account gets back a part of its latest liquidation charge, in the same transaction. No report states that. */
-    default void onRefund(int accountId, long amount) {}
-
     /** The genesis was applied or restored, or its rules or a capacity limit changed. */
     default void onRules(Genesis genesis) {}
 

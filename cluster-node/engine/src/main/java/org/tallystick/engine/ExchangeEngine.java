@@ -112,16 +112,6 @@ public final class ExchangeEngine {
         public void onReport(int sessionId) {
             venue.sessions().onReport(sessionId);
         }
-
-        @Override
-        public void onLiquidation(int accountId, long eventSeq) {
-            egress.onLiquidation(accountId, eventSeq);
-        }
-
-        @Override
-        public void onRefund(int accountId, long amount) {
-            egress.onRefund(accountId, amount);
-        }
     }
 
     /** A connection was opened; {@code principal} holds a participant's name, or what the leader verified of a key. */

@@ -6,6 +6,7 @@ import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.internal.StatedSchema;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.CountersFile;
 import org.tallystick.testing.NodeThread;
@@ -55,7 +56,7 @@ final class RunningNode implements AutoCloseable {
         try (AeronCluster client = AeronCluster.connect(new AeronCluster.Context()
                 .aeronDirectoryName(node.aeronFolder())
                 .ingressChannel(CommonContext.IPC_CHANNEL)
-                .egressChannel(CommonContext.IPC_CHANNEL)
+                .egressChannel(StatedSchema.addTo(CommonContext.IPC_CHANNEL))
                 .egressListener((clusterSessionId, timestamp, buffer, offset, length, header) -> {}))) {
             UnsafeBuffer message = new UnsafeBuffer(new byte[] {1, 2, 3});
             for (int i = 0; i < messages; i++) {

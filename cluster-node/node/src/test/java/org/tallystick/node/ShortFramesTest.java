@@ -11,6 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.codecs.internal.StatedSchema;
 import org.tallystick.testing.TestNode;
 
 /** A client whose channel has frames shorter than an answer gets its answers, and does no harm. */
@@ -43,7 +44,7 @@ class ShortFramesTest {
                         .aeronDirectoryName(driver.folder())
                         .ingressChannel("aeron:udp")
                         .ingressEndpoints(Member.ingressEndpoints(members))
-                        .egressChannel("aeron:udp?endpoint=localhost:0|mtu=64")
+                        .egressChannel(StatedSchema.addTo("aeron:udp?endpoint=localhost:0|mtu=64"))
                         .egressListener((session, timestamp, buffer, offset, length, header) -> {}))) {
             UnsafeBuffer nonsense = new UnsafeBuffer("nonsense".getBytes(StandardCharsets.US_ASCII));
             node.await(() -> client.offer(nonsense, 0, nonsense.capacity()) > 0);

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.internal.StatedSchema;
 import org.tallystick.node.Member;
 import org.tallystick.testing.Polling;
 
@@ -33,7 +34,7 @@ final class PlainConnection implements AutoCloseable {
                 .aeronDirectoryName(aeronFolder)
                 .ingressChannel(members.isEmpty() ? "aeron:ipc" : "aeron:udp")
                 .ingressEndpoints(members.isEmpty() ? null : Member.ingressEndpoints(members))
-                .egressChannel(members.isEmpty() ? "aeron:ipc" : "aeron:udp?endpoint=localhost:0")
+                .egressChannel(StatedSchema.addTo(members.isEmpty() ? "aeron:ipc" : "aeron:udp?endpoint=localhost:0"))
                 .credentialsSupplier(credentials)
                 .idleStrategy(new SleepingMillisIdleStrategy(1))
                 .messageTimeoutNs(Polling.TIMEOUT.toNanos())

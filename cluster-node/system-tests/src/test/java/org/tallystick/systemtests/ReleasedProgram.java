@@ -46,12 +46,6 @@ final class ReleasedProgram implements AutoCloseable {
         return this;
     }
 
-    /** A line that comes before those of the next {@link #expect}. */
-    ReleasedProgram after(String line) {
-        expected.add(line);
-        return this;
-    }
-
     /** Waits until it has printed exactly these lines since the last call. */
     void expect(String... lines) {
         expected.addAll(List.of(lines));

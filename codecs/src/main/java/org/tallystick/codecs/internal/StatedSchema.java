@@ -5,12 +5,18 @@ import java.util.regex.Pattern;
 import org.tallystick.codecs.Rules;
 
 /**
- * How a client states the schema version that it reads: as a parameter of its Aeron response channel. Older nodes ignore the
- * parameter, and Aeron keeps the channel in the log and in snapshots, so every later leader has it.
+ * The schema version that a client reads, and whether servers still serve that version. Over Aeron a client states it as a
+ * parameter of its response channel, which Aeron keeps in the log and in snapshots, so every later leader has it.
  */
 public final class StatedSchema {
-    /** Stands for the version of a client that states none. */
-    public static final int NONE = -1;
+    /** The oldest schema version that is served, that of release 0.5.0. Nothing is translated for older ones. */
+    public static final int OLDEST_SERVED = 4;
+
+    /** The text of every rejection of an older client. Old libraries show it as it is. */
+    public static final String TOO_OLD = "this client is too old: update it to Tallystick 0.5.0 or later."
+            + " A custom client must state schema version " + OLDEST_SERVED + " or later";
+
+    private static final int NONE = -1;
 
     private static final String PARAMETER = "tallystick-schema=";
     private static final Pattern FORM = Pattern.compile("[?|]" + PARAMETER + "(\\d{1,5})(?:\\||$)");
@@ -31,8 +37,12 @@ public final class StatedSchema {
         return channel + separator + PARAMETER + version;
     }
 
-    /** The version that a channel states, or {@link #NONE}. */
-    public static int of(String channel) {
+    /** Whether a channel states no version, or one before {@link #OLDEST_SERVED}. */
+    public static boolean isTooOld(String channel) {
+        return of(channel) < OLDEST_SERVED;
+    }
+
+    private static int of(String channel) {
         Matcher stated = FORM.matcher(channel);
         return stated.find() ? Integer.parseInt(stated.group(1)) : NONE;
     }

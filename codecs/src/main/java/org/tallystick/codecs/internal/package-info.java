@@ -1,2 +1,2 @@
-/** The parts of the protocol that nodes, gateways and the client library share. Not an API. */
+/** Shared by nodes, gateways and the client library. Not an API. */
 package org.tallystick.codecs.internal;

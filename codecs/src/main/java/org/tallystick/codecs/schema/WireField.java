@@ -80,6 +80,20 @@ public record WireField(
         return value >= 0 && value < names.size() ? names.get((int) value) : null;
     }
 
+    /** Whether the field, or one of its parts, lies within the block and has an enumeration value that the schema lacks. */
+    boolean hasUnknownValue(DirectBuffer buffer, int base, int blockLength) {
+        if (kind == FieldKind.ENUM && offset < blockLength) {
+            long value = number(buffer, base);
+            return value != absent && nameOf(value) == null;
+        }
+        for (WireField part : parts) {
+            if (part.hasUnknownValue(buffer, base, blockLength)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Length of a text in bytes, without its padding. */
     public int textLength(DirectBuffer buffer, int base) {
         int at = base + offset;

@@ -115,6 +115,24 @@ public record WireMessage(String name, int templateId, List<WireField> fields, M
                 && end + GROUP_HEADER_LENGTH + (long) count * entryLength <= length;
     }
 
+    /** Whether an enumeration in a message that {@link #fits} has a value that the schema lacks. */
+    public boolean hasUnknownValue(DirectBuffer buffer, int offset) {
+        int blockLength = blockLength(buffer, offset);
+        for (WireField field : fields) {
+            if (field.kind() != FieldKind.GROUP && field.hasUnknownValue(buffer, offset + HEADER_LENGTH, blockLength)) {
+                return true;
+            }
+        }
+        int group = offset + HEADER_LENGTH + blockLength;
+        for (int i = 0; group() != null && i < groupCount(buffer, group); i++) {
+            int length = groupEntryLength(buffer, group);
+            if (group().hasUnknownValue(buffer, group + GROUP_HEADER_LENGTH + i * length, length)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** The entries of an older message end before the fields that later versions have appended. */
     private int leastEntryLength(WireField group, DirectBuffer buffer, int offset) {
         int version = Math.max(since(group), uint16(buffer, offset + MessageHeaderDecoder.versionEncodingOffset()));

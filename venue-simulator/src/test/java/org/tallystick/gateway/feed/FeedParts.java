@@ -7,7 +7,6 @@ import java.util.function.BiConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReaderState;
-import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderPrefixDecoder;
 import org.tallystick.codecs.feed.ReaderRequestDecoder;
@@ -83,11 +82,6 @@ public final class FeedParts {
         @Override
         public int participantId() {
             return participantId;
-        }
-
-        @Override
-        public int schemaVersion() {
-            return Rules.NEWEST.schemaVersion();
         }
 
         @Override

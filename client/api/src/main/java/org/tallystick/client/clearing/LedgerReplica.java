@@ -149,20 +149,6 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     }
 
     /**
-     * {@return whether any account of a participant has a position, an unsettled amount or an order that needs margin
-     * in a derivative}
-     *
-     * @param participantId the participant's id
-     * @param instrumentId  the derivative's id
-     */
-    public boolean isExposed(int participantId, int instrumentId) {
-        ReplicaInstrument instrument = state.instruments.get(instrumentId);
-        return instrument != null
-                && instrument.positions.values().stream()
-                        .anyMatch(each -> state.owners.get(each.account.id) == participantId);
-    }
-
-    /**
      * {@return whether this ledger is {@linkplain #isComplete complete} and has no assets or participants' fee rates}
      */
     public boolean isEmpty() {
@@ -188,19 +174,7 @@ public final class LedgerReplica implements LedgerView, EventHandler {
      * @throws IOException if writing fails
      */
     public void save(DataOutput out, int participantId) throws IOException {
-        save(out, participantId, Rules.NEWEST.schemaVersion());
-    }
-
-    /**
-     * Writes a snapshot like {@link #save(DataOutput, int)}, in the layout that a possibly older reader knows.
-     *
-     * @param out           receives the bytes for {@link #restore}
-     * @param participantId the participant's id; 0 for the whole ledger
-     * @param schemaVersion the reader's SBE schema version
-     * @throws IOException if writing fails
-     */
-    public void save(DataOutput out, int participantId, int schemaVersion) throws IOException {
-        SavedLedger.write(state, out, participantId, schemaVersion);
+        SavedLedger.write(state, out, participantId);
     }
 
     /** {@return whether any listener is subscribed} */

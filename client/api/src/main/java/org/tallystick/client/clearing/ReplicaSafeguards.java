@@ -83,7 +83,7 @@ final class ReplicaSafeguards {
     /** The price age is saved with the other margin parameters. */
     void write(LongStream.Builder out, boolean withSpending) {
         out.add(maxJump).add(budget).add(anchor).add(anchorTimeNs);
-        // Released readers fail on FINAL, so that is saved with the settlement terms.
+        // The format saves FINAL with the settlement terms.
         out.add(heldPrice).add((holdsFinalPrice() ? OutsidePrice.MARK : heldKind).value());
         out.add(withSpending ? spent : 0).add(withSpending ? spentDay : 0);
     }

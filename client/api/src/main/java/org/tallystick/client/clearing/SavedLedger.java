@@ -20,13 +20,13 @@ final class SavedLedger {
     private SavedLedger() {}
 
     /** Of one participant it leaves out the others, and the exchange's own money. Participant 0 stands for all. */
-    static void write(LedgerState state, DataOutput out, int participantId, int schemaVersion) throws IOException {
+    static void write(LedgerState state, DataOutput out, int participantId) throws IOException {
         boolean isWhole = participantId == 0;
         Predicate<Integer> isOwn = accountId -> isWhole || state.owners.get(accountId.intValue()) == participantId;
         out.writeBoolean(state.isComplete);
         writeMaps(out, key -> isWhole, state.fees, state.commonPools);
         writeMaps(out, key -> isWhole || key == participantId, state.makerFeesPpm);
-        writeTakerFees(out, state, participantId, SavedSafeguards.write(state, isWhole, isOwn, schemaVersion));
+        writeTakerFees(out, state, participantId, SavedSafeguards.write(state, isWhole, isOwn));
         List<Integer> accounts =
                 state.accounts.keySet().stream().filter(isOwn).sorted().toList();
         out.writeInt(accounts.size());
@@ -79,10 +79,7 @@ final class SavedLedger {
         SavedSafeguards.read(state, safeguards);
     }
 
-    /**
-     * A feed process sends these bytes to released readers, which fail on any new section. So further numbers follow the taker rates
-     * as those of a participant that cannot exist.
-     */
+    /** The format has no section for the further numbers. They follow the taker rates as those of a participant that cannot exist. */
     private static void writeTakerFees(DataOutput out, LedgerState state, int participantId, long... further)
             throws IOException {
         List<Long> keys = state.takerFeesPpm.keySet().stream()

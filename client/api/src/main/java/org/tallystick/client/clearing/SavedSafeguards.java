@@ -14,29 +14,26 @@ import org.tallystick.codecs.clearing.SettlementTerms;
 
 /**
  * What version 4 of the rules adds to a saved ledger: the time, each derivative's parameters and safeguards, and
- * reduce-only orders. The settlement terms and debts of version 5 follow, where released readers have stopped reading.
+ * reduce-only orders. The settlement terms and debts of version 5 follow.
  */
 final class SavedSafeguards {
-    /** Ends each list. A released reader that saves the state again keeps only the last number, which is this one. */
+    /** Ends each list. */
     private static final long END = 0;
 
     private static final long FORMAT = 1;
 
-    /** Follows the debts under version 6 of the rules, where the readers of version 5 have stopped reading. */
+    /** Follows the debts under version 6 of the rules. */
     private static final long MEASURED_LOCKS = 1;
 
     /** The version of the rules that {@link #MEASURED_LOCKS} stands for. Any later version follows that number. */
     private static final int MEASURED_SINCE = 6;
 
-    /** The schema version whose readers expect settlement terms and debts. */
-    private static final int SETTLEMENT_SINCE = 4;
-
-    /** Stands for {@link Long#MIN_VALUE}, which released readers reject. */
+    /** Stands for {@link Long#MIN_VALUE} in the saved form. */
     private static final long ABSENT = Long.MIN_VALUE + 1;
 
     private SavedSafeguards() {}
 
-    static long[] write(LedgerState state, boolean isWhole, Predicate<Integer> isOwn, int schemaVersion) {
+    static long[] write(LedgerState state, boolean isWhole, Predicate<Integer> isOwn) {
         if (!state.hasSafeguards) {
             return new long[0];
         }
@@ -60,7 +57,7 @@ final class SavedSafeguards {
                 .sorted()
                 .forEach(out);
         out.add(END);
-        if (state.isFair && schemaVersion >= SETTLEMENT_SINCE) {
+        if (state.isFair) {
             writeSettlement(state, out, isOwn);
         }
         return out.build().map(number -> Math.max(ABSENT, number)).toArray();

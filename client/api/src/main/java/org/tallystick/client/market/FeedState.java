@@ -114,9 +114,6 @@ final class FeedState implements EventHandler {
     /** A view has loaded a snapshot, and its listeners have yet to get the reports before it. */
     boolean isPastDue;
 
-    /** See {@link ReaderState#hasFinerUnits}. */
-    boolean hasFinerUnits;
-
     /** Stays true where a listener threw. */
     boolean isApplying;
 
@@ -432,7 +429,6 @@ final class FeedState implements EventHandler {
         InstrumentAmendedDecoder event = new InstrumentAmendedDecoder().wrapAndApplyHeader(buffer, offset, header);
         ReplicaBook book = market.book(event.instrumentId());
         String previousSymbol = book.symbol();
-        hasFinerUnits = event.tickSize() % book.tickSize() != 0 || event.lotSize() % book.lotSize() != 0;
         subscribers.beforeRename(book);
         bySymbol.remove(book.symbol, book);
         market.onEvent(InstrumentAmendedDecoder.TEMPLATE_ID, buffer, offset);

@@ -75,8 +75,8 @@ public final class KeptEvents {
     private static final long OF_OPERATOR = 1L << Integer.SIZE;
     private static final long OF_SESSION = 2L << Integer.SIZE;
 
-    /** Stands for the template in the key of {@link #olderDefinition}. */
-    private static final int OLDER_DEFINITION = -1;
+    /** Stands for the template in keys that saved snapshots may have, and that nothing reads. */
+    private static final int UNUSED_TEMPLATE = -1;
 
     /** The events of which each instrument keeps its last. */
     private static final int[] OF_INSTRUMENT = {
@@ -202,7 +202,6 @@ public final class KeptEvents {
         if (templateId == InstrumentDelistedDecoder.TEMPLATE_ID) {
             int id = idOf("instrumentId", templateId, buffer, offset);
             remove(id, OF_INSTRUMENT);
-            remove(id, OLDER_DEFINITION);
             remove(id + SECOND_TERMS, SettlementTermsSetDecoder.TEMPLATE_ID);
             remove(id + OF_FUNDING, MarkSetDecoder.TEMPLATE_ID);
             remove(id + OF_ANCHOR, MarkSetDecoder.TEMPLATE_ID);
@@ -231,24 +230,10 @@ public final class KeptEvents {
     private EventKey onAmended(InstrumentAmendedDecoder event) {
         int id = event.instrumentId();
         EventKey defined = new EventKey(InstrumentDefinedDecoder.TEMPLATE_ID, id);
-        byte[] older = event.symbol().equals(event.previousSymbol())
-                ? olderDefinition(id)
-                : OlderTerms.renamed(olderDefinition(id), definitions.get(defined));
-        byKey.put(new EventKey(OLDER_DEFINITION, id), byKey.get(defined).with(older));
         for (EventKey each : List.of(defined, new EventKey(ClearingSetDecoder.TEMPLATE_ID, id))) {
             byKey.computeIfPresent(each, (key, kept) -> kept.with(definitions.get(key)));
         }
         return new EventKey(InstrumentAmendedDecoder.TEMPLATE_ID, id);
-    }
-
-    /**
-     * An instrument's definition when it got its symbol. A reader of the public feed that knows no amendments would take any other for
-     * a second instrument, and abandon the book that its program holds.
-     */
-    byte[] olderDefinition(int instrumentId) {
-        KeptEvent present = byKey.get(new EventKey(InstrumentDefinedDecoder.TEMPLATE_ID, instrumentId));
-        return byKey.getOrDefault(new EventKey(OLDER_DEFINITION, instrumentId), present)
-                .event();
     }
 
     /** The last funding and the last anchor outlive later marks. */
@@ -312,11 +297,7 @@ public final class KeptEvents {
      * @param handler receives the events, but no {@code onCommit}
      */
     public void replay(EventHandler handler) {
-        byKey.forEach((key, event) -> {
-            if (key.templateId() != OLDER_DEFINITION) {
-                event.tell(handler);
-            }
-        });
+        byKey.values().forEach(event -> event.tell(handler));
     }
 
     /** {@return the trading calendars, which later events keep up to date} */
@@ -360,6 +341,7 @@ public final class KeptEvents {
                             KeptCredentials.keyOf(saved.templateId(), new UnsafeBuffer(event.event()), 0), saved),
                     event);
         }
+        byKey.keySet().removeIf(key -> key.templateId() == UNUSED_TEMPLATE);
         List.copyOf(byKey.values()).forEach(event -> event.tell(credentials));
         calendars.read(in);
         if (in.get() == 0) {

@@ -8,7 +8,9 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.sbe.MessageEncoderFlyweight;
 import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.codecs.events.MarkSetDecoder;
 import org.tallystick.codecs.events.PhaseChangedEncoder;
+import org.tallystick.codecs.events.PriceHeldDecoder;
 import org.tallystick.codecs.events.ReferencePriceSetEncoder;
 import org.tallystick.codecs.events.RulesUpgradedEncoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
@@ -26,17 +28,27 @@ import org.tallystick.codecs.feed.NewerEventEncoder;
 import org.tallystick.codecs.feed.PublicBustEncoder;
 import org.tallystick.codecs.feed.PublicTradeEncoder;
 import org.tallystick.codecs.feed.RecentTradeEncoder;
-import org.tallystick.codecs.internal.MessageVersions;
+import org.tallystick.codecs.types.MarkKind;
+import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.codecs.types.PhaseReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
 
-/** The items of one transaction or one snapshot of the public feed, and the packets that they fill. */
+/**
+ * The items of one transaction or one snapshot of the public feed, and the packets that they fill.
+ *
+ * <p>Readers skip the substitute that follows a {@code NewerEvent}. Updates still have those of release 0.5.0, because their
+ * lengths decide the packets' numbers. A saved snapshot holds such a number, and all publishers must continue it alike.
+ */
 final class PublicItems {
     static final int FIRST_ITEM = MessageHeaderEncoder.ENCODED_LENGTH + FeedPacketEncoder.BLOCK_LENGTH;
 
     /** With Aeron's header it fits a datagram of 1,408 bytes. It decides the packets' numbers, so it is part of the format. */
     private static final int MAX_PACKET_LENGTH = 1344;
+
+    // The schema versions that a NewerEvent states.
+    private static final int SCHEMA_3 = 3;
+    private static final int SCHEMA_4 = 4;
 
     private final ExpandableArrayBuffer items = new ExpandableArrayBuffer();
     private final UnsafeBuffer packet = new UnsafeBuffer(new byte[EventStreamFormat.MAX_FRAME_LENGTH + FIRST_ITEM]);
@@ -49,7 +61,6 @@ final class PublicItems {
     private final ReferencePriceSetEncoder reference = new ReferencePriceSetEncoder();
     private final BookChecksumEncoder checksum = new BookChecksumEncoder();
     private final NewerEventEncoder newer = new NewerEventEncoder();
-    private final MessageVersions versions = MessageVersions.events();
     private final Checksum checksums = new Checksum();
     private int end;
     private int packed;
@@ -122,46 +133,60 @@ final class PublicItems {
         return message;
     }
 
-    /** All readers share the packets, so an event with a value on which released ones would fail comes in two forms. */
     void event(DirectBuffer buffer, int offset, int length) {
-        int since = versions.ofValues(buffer, offset, length);
-        if (since > MessageVersions.LAST_UNSTATED) {
-            newerEvent(since, buffer, offset, length);
-        }
         items.putShort(end, (short) length, ByteOrder.LITTLE_ENDIAN);
         items.putBytes(end + Short.BYTES, buffer, offset, length);
-        versions.downgrade(items, end + Short.BYTES, length, MessageVersions.LAST_UNSTATED);
         end += Short.BYTES + length;
     }
 
-    /** An event for the readers from a schema version on. They skip the next item, which must be its substitute. */
-    void newerEvent(int since, DirectBuffer buffer, int offset, int length) {
+    /** Adds a {@code MarkSet} to an update. */
+    void mark(DirectBuffer buffer, int offset, int length) {
+        int kindOffset = MessageHeaderEncoder.ENCODED_LENGTH + MarkSetDecoder.markKindEncodingOffset();
+        switch (MarkKind.decode(buffer.getByte(offset + kindOffset))) {
+            case INDEX, TERMS, UPGRADE ->
+                withSubstitute(SCHEMA_3, buffer, offset, length, kindOffset, MarkKind.COMPUTED.value());
+            case PRE_FUNDING -> withSubstitute(SCHEMA_4, buffer, offset, length, kindOffset, MarkKind.COMPUTED.value());
+            default -> event(buffer, offset, length);
+        }
+    }
+
+    /** Adds a {@code PriceHeld} to an update. */
+    void heldPrice(DirectBuffer buffer, int offset, int length) {
+        int kindOffset = MessageHeaderEncoder.ENCODED_LENGTH + PriceHeldDecoder.heldKindEncodingOffset();
+        if (buffer.getByte(offset + kindOffset) == OutsidePrice.FINAL.value()) {
+            withSubstitute(SCHEMA_4, buffer, offset, length, kindOffset, OutsidePrice.MARK.value());
+        } else {
+            event(buffer, offset, length);
+        }
+    }
+
+    /** Adds an event within a {@code NewerEvent}, and then a copy with another kind. */
+    private void withSubstitute(int since, DirectBuffer buffer, int offset, int length, int kindOffset, short kind) {
         int begin = end;
-        add(newer).sinceVersion(Math.min(since, NewerEventEncoder.sinceVersionMaxValue()));
+        add(newer).sinceVersion(since);
         items.putBytes(end, buffer, offset, length);
         end += length;
         items.putShort(begin, (short) (end - begin - Short.BYTES), ByteOrder.LITTLE_ENDIAN);
+        event(buffer, offset, length);
+        items.putByte(end - length + kindOffset, (byte) kind);
     }
 
-    /**
-     * A reader that knows no renames would show a book under a symbol that may go to another instrument. So for it the book closes, and
-     * a checksum fails. The snapshot that it then loads lists the new symbol.
-     */
-    void relistForOlder(ReplicaBook book) {
-        add(newer).sinceVersion(OlderTerms.REPLACEABLE_SINCE);
+    /** The substitutes that follow a rename. */
+    void renameSubstitutes(ReplicaBook book) {
+        add(newer).sinceVersion(SCHEMA_3);
         add(new PhaseChangedEncoder())
                 .instrumentId(book.instrumentId)
                 .phase(TradingPhase.CLOSED)
                 .previousPhase(book.phase)
                 .triggerPrice(PhaseChangedEncoder.triggerPriceNullValue())
                 .phaseReason(PhaseReason.NULL_VAL);
-        add(newer).sinceVersion(OlderTerms.REPLACEABLE_SINCE);
+        add(newer).sinceVersion(SCHEMA_3);
         add(checksum).checksum(checksums.of(book) ^ 1).instrumentId(book.instrumentId);
     }
 
-    /** A reader that knows no anchored bands moves them with each trade. This moves them back. */
-    void anchorForOlder(ReplicaBook book) {
-        add(newer).sinceVersion(ReferencePriceSetEncoder.anchoredSinceVersion());
+    /** The substitute that follows the entries of a trade within anchored bands. */
+    void anchorSubstitute(ReplicaBook book) {
+        add(newer).sinceVersion(SCHEMA_4);
         add(reference)
                 .instrumentId(book.instrumentId)
                 .price(book.referencePrice())

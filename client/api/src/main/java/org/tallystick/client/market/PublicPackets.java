@@ -1,11 +1,9 @@
 package org.tallystick.client.market;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.events.AssetDefinedDecoder;
@@ -56,7 +54,6 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
     private ReplicaBook changed;
     private int entriesBegin;
     private int entriesEnd;
-    private int anchorsEnd;
 
     Consumer<DirectBuffer> sink = packet -> {};
     long packetSeq;
@@ -114,7 +111,6 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
         changed = null;
         entriesBegin = 0;
         entriesEnd = 0;
-        anchorsEnd = 0;
     }
 
     @Override
@@ -132,6 +128,10 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
             items.bust(new TradeBustedDecoder().wrapAndApplyHeader(buffer, offset, header));
         } else if (setsRules(templateId)) {
             addRules(items, templateId, buffer, offset);
+        } else if (templateId == MarkSetDecoder.TEMPLATE_ID) {
+            items.mark(buffer, offset, length);
+        } else if (templateId == PriceHeldDecoder.TEMPLATE_ID) {
+            items.heldPrice(buffer, offset, length);
         } else if (isPublic(templateId)) {
             items.event(buffer, offset, length);
             if (templateId == ProtectionSetDecoder.TEMPLATE_ID || templateId == ReferencePriceSetDecoder.TEMPLATE_ID) {
@@ -140,7 +140,7 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
                 InstrumentAmendedDecoder event =
                         new InstrumentAmendedDecoder().wrapAndApplyHeader(buffer, offset, header);
                 if (!event.symbol().equals(event.previousSymbol())) {
-                    items.relistForOlder(state.market.book(event.instrumentId()));
+                    items.renameSubstitutes(state.market.book(event.instrumentId()));
                 }
             }
         }
@@ -150,7 +150,7 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
         return templateId == GenesisAppliedDecoder.TEMPLATE_ID || templateId == RulesUpgradedDecoder.TEMPLATE_ID;
     }
 
-    /** Older versions have no item: their packets must keep the numbers that released publishers give them. */
+    /** Versions before 4 have no item. One would change the numbers of all later packets. */
     private static void addRules(PublicItems to, int templateId, DirectBuffer buffer, int offset) {
         int version = EventKey.idOf("rulesVersion", templateId, buffer, offset);
         if (new Rules(version).has(Rules.Feature.SOLVENCY)) {
@@ -184,7 +184,6 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
         if (items.length() == 0) {
             return;
         }
-        anchorsEnd = entriesEnd;
         if (!tradedWhileAnchored.isEmpty()) {
             addAnchors();
         }
@@ -212,32 +211,24 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
         }
     }
 
-    /** They come right after the entries, so that an older reader's view gets both in one piece. */
     private void addAnchors() {
-        if (changed == null) {
-            entriesBegin = items.length();
-            entriesEnd = entriesBegin;
-        }
         for (ReplicaBook book : tradedWhileAnchored) {
             if (!book.isDelisted && book.protection.isAnchored()) {
-                items.anchorForOlder(book);
+                items.anchorSubstitute(book);
             }
         }
         tradedWhileAnchored.clear();
-        anchorsEnd = items.length();
     }
 
-    /** The items of the last transaction that change entries, and those that keep an older reader's bands anchored. */
-    DirectBuffer entries(int schemaVersion) {
-        return items.between(
-                entriesBegin,
-                schemaVersion < ReferencePriceSetDecoder.anchoredSinceVersion() ? anchorsEnd : entriesEnd);
+    /** The items of the last transaction that change entries. */
+    DirectBuffer entries() {
+        return items.between(entriesBegin, entriesEnd);
     }
 
     /** Takes time in proportion to the entries. */
     PublicItems snapshot(KeptEvents kept) {
         PublicItems snapshot = new PublicItems();
-        kept.replay(new SnapshotEvents(snapshot, kept));
+        kept.replay(new SnapshotEvents(snapshot));
         state.market.books().forEach(snapshot::book);
         return snapshot;
     }
@@ -245,11 +236,9 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
     /** Adds the public ones of the kept events to a snapshot. */
     private final class SnapshotEvents implements EventHandler {
         private final PublicItems snapshot;
-        private final KeptEvents kept;
         private long eventTimeNs;
 
-        SnapshotEvents(PublicItems snapshot, KeptEvents kept) {
-            this.kept = kept;
+        SnapshotEvents(PublicItems snapshot) {
             this.snapshot = snapshot;
         }
 
@@ -263,25 +252,17 @@ final class PublicPackets implements EventHandler, BookChanges.EntryListener {
             if (setsRules(templateId)) {
                 addRules(snapshot, templateId, buffer, offset);
             } else if (isInSnapshots(templateId)) {
-                byte[] event = new byte[length];
-                buffer.getBytes(offset, event);
-                add(event, templateId);
+                add(templateId, buffer, offset, length);
             }
         }
 
-        private void add(byte[] event, int templateId) {
+        private void add(int templateId, DirectBuffer buffer, int offset, int length) {
             boolean isPrice = templateId == MarkSetDecoder.TEMPLATE_ID || templateId == IndexSetDecoder.TEMPLATE_ID;
             boolean isTimed = isPrice && state.market.ledger().hasSafeguards();
             if (isTimed) {
                 snapshot.time(eventTimeNs);
             }
-            byte[] forOlder = templateId == InstrumentDefinedDecoder.TEMPLATE_ID
-                    ? kept.olderDefinition(EventKey.idOf("instrumentId", templateId, new UnsafeBuffer(event), 0))
-                    : OlderTerms.update(event, state.market.ledger());
-            if (!Arrays.equals(event, forOlder)) {
-                snapshot.newerEvent(OlderTerms.REPLACEABLE_SINCE, new UnsafeBuffer(event), 0, event.length);
-            }
-            snapshot.event(new UnsafeBuffer(forOlder), 0, forOlder.length);
+            snapshot.event(buffer, offset, length);
             if (isTimed) {
                 snapshot.time(timeNs);
             }

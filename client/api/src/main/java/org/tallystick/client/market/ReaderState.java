@@ -19,7 +19,6 @@ import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.transport.FeedQuestion;
 import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.InternalApi;
-import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
@@ -240,11 +239,6 @@ public final class ReaderState {
         return kept;
     }
 
-    /** {@return whether the last amendment allows prices or quantities that the previous tick or lot size did not} */
-    public boolean hasFinerUnits() {
-        return state.hasFinerUnits;
-    }
-
     /** {@return the number of the last packet of the public feed} */
     public long packetSeq() {
         return packets.packetSeq;
@@ -270,17 +264,7 @@ public final class ReaderState {
 
     /** {@return the public feed's items for the book entries that a transaction changed} Call in a tap's commit. */
     public DirectBuffer changedEntries() {
-        return changedEntries(Rules.NEWEST.schemaVersion());
-    }
-
-    /**
-     * {@return the items of {@link #changedEntries()}, followed by any substitutes that an older reader needs} The
-     * buffer is valid until the next call.
-     *
-     * @param schemaVersion the newest schema version that the reader knows
-     */
-    public DirectBuffer changedEntries(int schemaVersion) {
-        return packets.entries(schemaVersion);
+        return packets.entries();
     }
 
     /**
@@ -290,18 +274,8 @@ public final class ReaderState {
      * @return bytes for {@link MarketFeed#restore}
      */
     public byte[] saveViewOf(int participantId) {
-        return saveViewOf(participantId, Rules.NEWEST.schemaVersion());
-    }
-
-    /**
-     * {@return one participant's view as in {@link #saveViewOf(int)}, for a reader that may be of an older release}
-     *
-     * @param participantId whose view is saved
-     * @param schemaVersion the newest schema version that the reader knows, 2 or more
-     */
-    public byte[] saveViewOf(int participantId, int schemaVersion) {
         state.checkBetweenTransactions();
-        return SavedFeed.write(state, participantId, schemaVersion);
+        return SavedFeed.write(state, participantId);
     }
 
     /** {@return a snapshot for {@link #restore}} Takes time in proportion to the live state. */
@@ -321,7 +295,7 @@ public final class ReaderState {
 
     private SavedBytes write(SavedBytes bytes) {
         state.checkBetweenTransactions();
-        SavedBytes savedFeed = SavedFeed.collect(state, FeedState.WHOLE_MARKET, Rules.NEWEST.schemaVersion());
+        SavedBytes savedFeed = SavedFeed.collect(state, FeedState.WHOLE_MARKET);
         try (DataOutputStream out = bytes.asData()) {
             out.writeLong(MARK);
             out.writeInt(savedFeed.length());
@@ -329,7 +303,6 @@ public final class ReaderState {
             out.writeLong(packets.packetSeq);
             out.writeLong(packets.timeNs);
             kept.write(out);
-            // They come last, where older releases do not look.
             PublicItems days = new PublicItems();
             state.market.books().forEach(days::day);
             out.write(days.between(0, days.length()).byteArray(), 0, days.length());

@@ -19,7 +19,6 @@ import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.protection.NextPhase;
 import org.tallystick.codecs.PriceProtection;
-import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.TaggedTerms;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.schema.WireField;
@@ -46,10 +45,8 @@ final class SavedFeed {
     /** Stands for the instrument of a protection, and says that the ledger follows. */
     private static final int LEDGER = 0;
 
-    /** Stands for a participant among the drop copy numbers, which older releases keep as they are. It has the upgrade to entry ids. */
+    /** Stands for a participant among the drop copy numbers. Its number is the event of the upgrade to entry ids. */
     private static final long FIRST_ENTRY_ID = -1;
-
-    private static final int ENTRY_IDS_SINCE = 4;
 
     // What follows the fixed fields of an order.
     private static final int WITH_TERMS = 1;
@@ -59,15 +56,10 @@ final class SavedFeed {
 
     /** Writes the whole state, or what a participant may see of it. */
     static byte[] write(FeedState state, int viewer) {
-        return write(state, viewer, Rules.NEWEST.schemaVersion());
+        return collect(state, viewer).toArray();
     }
 
-    /** The same for a reader of a schema version. */
-    static byte[] write(FeedState state, int viewer, int version) {
-        return collect(state, viewer, version).toArray();
-    }
-
-    static SavedBytes collect(FeedState state, int viewer, int version) {
+    static SavedBytes collect(FeedState state, int viewer) {
         boolean isWhole = viewer == FeedState.WHOLE_MARKET;
         IntPredicate isOwn =
                 accountId -> isWhole || state.names.account(accountId).participantId() == viewer;
@@ -77,9 +69,6 @@ final class SavedFeed {
             put(out, isWhole ? state.position : 0, viewer);
             List<byte[]> definitions = state.definitions.all().stream()
                     .filter(event -> isWhole || isFor(viewer, event))
-                    .map(event -> version < OlderTerms.REPLACEABLE_SINCE
-                            ? OlderTerms.update(event, state.market.ledger())
-                            : event)
                     .toList();
             out.writeInt(definitions.size());
             for (byte[] event : definitions) {
@@ -88,7 +77,7 @@ final class SavedFeed {
             }
             out.writeInt(state.market.books().size());
             for (ReplicaBook book : state.market.books()) {
-                write(out, book, isOwn, isWhole, version);
+                write(out, book, isOwn, isWhole);
             }
             List<AccountPosition> positions = state.positions.all().stream()
                     .filter(each -> isOwn.test(each.accountId()))
@@ -104,7 +93,7 @@ final class SavedFeed {
                     .sorted()
                     .toList();
             long firstEntryId = state.dropCopy.execution.firstEntryId;
-            boolean isUpgraded = firstEntryId > 1 && version >= ENTRY_IDS_SINCE;
+            boolean isUpgraded = firstEntryId > 1;
             out.writeInt(counted.size() + (isUpgraded ? 1 : 0));
             if (isUpgraded) {
                 put(out, FIRST_ENTRY_ID, firstEntryId);
@@ -119,7 +108,7 @@ final class SavedFeed {
             }
             if (!state.market.ledger().isEmpty() || state.market.ledger().hasSafeguards()) {
                 out.writeLong(LEDGER);
-                state.market.ledger().save(out, viewer, version);
+                state.market.ledger().save(out, viewer);
             }
             bytes.finish();
         } catch (IOException e) {
@@ -268,7 +257,7 @@ final class SavedFeed {
         }
     }
 
-    private static void write(DataOutput out, ReplicaBook book, IntPredicate isOwn, boolean isWhole, int version)
+    private static void write(DataOutput out, ReplicaBook book, IntPredicate isOwn, boolean isWhole)
             throws IOException {
         List<ReplicaOrder> orders = book.waitingOrders();
         orders.removeIf(order -> !isOwn.test(order.accountId));
@@ -280,8 +269,7 @@ final class SavedFeed {
                     out,
                     isOwn.test(order.accountId)
                             ? order
-                            : other.anonymous(book, order.entryId, order.side, order.price, order.displayedQty),
-                    version);
+                            : other.anonymous(book, order.entryId, order.side, order.price, order.displayedQty));
             out.writeLong(order.entryId);
         }
         out.writeShort(book.phase.value());
@@ -327,18 +315,18 @@ final class SavedFeed {
         state.loadPhase(book, phase);
     }
 
-    private static void write(DataOutput out, ReplicaOrder order, int version) throws IOException {
+    private static void write(DataOutput out, ReplicaOrder order) throws IOException {
         put(out, order.orderId, order.clOrdId, order.price, order.leavesQty, order.displayedQty, order.cumQty);
         out.writeInt(order.accountId);
         out.writeInt(order.sessionId);
-        out.writeByte(OlderTerms.flags(order, version));
+        out.writeByte(order.flags);
         out.writeByte(order.side.value());
         out.writeByte(order.ordType.value());
         out.writeByte(order.timeInForce.value());
         TaggedTerms tagged = order.taggedTerms();
         out.writeByte(tagged != null ? WITH_TAGGED_TERMS : order.terms() != null ? WITH_TERMS : 0);
         if (order.terms() != null) {
-            out.write(OlderTerms.attributes(order, version));
+            out.write(order.terms().buffer().byteArray());
         }
         if (tagged != null) {
             byte[] group = new byte[tagged.length()];

@@ -66,8 +66,10 @@ public final class ReaderLink implements AutoCloseable {
 
     /** Returns a new request of the given kind, preset to ask for the newest snapshot and no past events. */
     public static ReaderRequestEncoder request(ReaderRequestKind kind) {
-        // Released feeds take no longer request, so the version travels in a field that they ignore for a view.
-        boolean isOfView = kind == ReaderRequestKind.FOLLOW || kind == ReaderRequestKind.ORDER;
+        // A request for a view states the schema version in greatestSeq.
+        boolean isOfView = kind == ReaderRequestKind.FOLLOW
+                || kind == ReaderRequestKind.ORDER
+                || kind == ReaderRequestKind.DROP_COPY;
         return new ReaderRequestEncoder()
                 .wrap(new UnsafeBuffer(new byte[ReaderRequestEncoder.BLOCK_LENGTH]), 0)
                 .kind(kind)

@@ -167,9 +167,6 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
         int body = beginTransfer(table.assetId(from), amount, kind, cause.instrumentId, cause.causeId);
         putFrom(body, table.kindValue(from), table.accountId(from), table.cash(from));
         putTo(body, table.kindValue(to), table.accountId(to), table.cash(to));
-        if (kind == TransferKind.REFUND) {
-            reports.sink.onRefund(table.accountId(to), amount);
-        }
     }
 
     @Override
@@ -366,7 +363,6 @@ abstract class LedgerEventEncoder extends ControlEventEncoder {
         if (isExtended) {
             closedOut.charge(closing.charge).sessionId(closing.sessionId);
             quantityOf(instrument, closing.lots).write(buffer, body + ClosedOutEncoder.closedEncodingOffset());
-            reports.sink.onLiquidation(instrument.table().accountId(position), writer.eventSeq());
             report(instrument, position, closing, PositionCause.CLOSE_OUT);
         }
     }

@@ -12,10 +12,4 @@ public interface ReportSink {
 
     /** The latest report in the ring of a session is complete. */
     default void onReport(int sessionId) {}
-
-    /** An account is liquidated by the event with this number. */
-    default void onLiquidation(int accountId, long eventSeq) {}
-
-    /** An account gets back a part of its latest liquidation charge. */
-    default void onRefund(int accountId, long amount) {}
 }

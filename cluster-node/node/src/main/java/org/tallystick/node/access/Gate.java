@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.Rules;
+import org.tallystick.codecs.internal.StatedSchema;
 import org.tallystick.codecs.keys.KeyPrincipal;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.keys.SigningKey;
@@ -253,8 +254,10 @@ public final class Gate {
                 if (NodePrincipal.isReserved(new String(session.encodedPrincipal(), StandardCharsets.US_ASCII))) {
                     ofNodes.put(session.id(), session.encodedPrincipal());
                 }
+                // A leader of release 0.5.0 may have admitted a client that is too old.
+                boolean isUnwanted = closesClients || StatedSchema.isTooOld(session.responseChannel());
                 boolean mustGo =
-                        closesClients && !ofNodes.containsKey(session.id()) || !mayStay(session.encodedPrincipal());
+                        isUnwanted && !ofNodes.containsKey(session.id()) || !mayStay(session.encodedPrincipal());
                 if (mustGo && !cluster.closeClientSession(session.id())) {
                     isSweepDue = true;
                 }

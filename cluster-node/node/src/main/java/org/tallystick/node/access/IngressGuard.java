@@ -18,12 +18,14 @@ import io.aeron.cluster.codecs.SessionKeepAliveDecoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.aeron.security.SessionProxy;
 import java.util.List;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.internal.StatedSchema;
 import org.tallystick.node.capacity.EverySecond;
 import org.tallystick.node.counters.NodeTimes;
 import org.tallystick.node.driver.DriverNotices;
@@ -72,8 +74,11 @@ public final class IngressGuard implements ControlledFragmentHandler {
         throttled = ThrottledIngress.install(agent, context, gate, tickets, aeron, times);
         boolean hasPort = !context.ingressChannel().startsWith(CommonContext.IPC_CHANNEL);
         room = hasPort ? new IngressAdmission(gate.room(), aeron, context.sessionTimeoutNs()) : null;
+        IngressAuthenticator authenticator =
+                (IngressAuthenticator) context.authenticatorSupplier().get();
+        authenticator.rejectOldClientsBy(this::rejectIfTooOld);
         if (hasPort) {
-            ((IngressAuthenticator) context.authenticatorSupplier().get()).admitBy(room::admit);
+            authenticator.admitBy(room::admit);
             EverySecond.install(aeron.tracker, () -> {
                 DriverNotices.readAll(context.aeron());
                 room.onSecond();
@@ -132,6 +137,17 @@ public final class IngressGuard implements ControlledFragmentHandler {
                 message.getInt(BODY + SessionConnectRequestDecoder.responseStreamIdEncodingOffset(), LITTLE_ENDIAN),
                 tickets.term() != Aeron.NULL_VALUE,
                 () -> next.onFragment(message, 0, message.capacity(), frame));
+    }
+
+    /** Rejects with an error, because that is the only answer whose text every client shows. */
+    private boolean rejectIfTooOld(SessionProxy proxy) {
+        ClusterClientSession session = aeron.sessionOf(proxy);
+        // A query on the members' port has no id, and opens no connection.
+        boolean isTooOld = session.id() != Aeron.NULL_VALUE && StatedSchema.isTooOld(aeron.responseChannel(session));
+        if (isTooOld) {
+            aeron.reject(session, StatedSchema.TOO_OLD);
+        }
+        return isTooOld;
     }
 
     private boolean is(int templateId) {

@@ -10,7 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.internal.ClientTerms;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.keys.Handshake.Challenge;
@@ -51,6 +53,7 @@ abstract class KeyAuthenticator implements Authenticator {
 
     private long checkedMs = -PAUSE_MS;
     private BiPredicate<SessionProxy, byte[]> hasRoom = (session, principal) -> true;
+    private Predicate<SessionProxy> rejectsAsTooOld = session -> false;
 
     private static final class Attempt {
         private byte[] credentials;
@@ -69,6 +72,11 @@ abstract class KeyAuthenticator implements Authenticator {
     /** Sets the last check, of a session and its proved principal. It is repeated until it passes, or rejects the session. */
     final void admitBy(BiPredicate<SessionProxy, byte[]> check) {
         hasRoom = check;
+    }
+
+    /** Sets the first check of a client's session, which returns true if it has rejected the session. Nodes skip it. */
+    final void rejectOldClientsBy(Predicate<SessionProxy> check) {
+        rejectsAsTooOld = check;
     }
 
     /** The principal of credentials that need no proof here, or null. */
@@ -117,10 +125,14 @@ abstract class KeyAuthenticator implements Authenticator {
         byte[] credentials = expected == null ? attempt.credentials : expected.credentials();
         attempt.principal = unproven(credentials);
         Hello hello = Hello.decode(credentials);
-        if (attempt.principal != null) {
+        String name = hello == null ? new String(credentials, StandardCharsets.ISO_8859_1) : hello.name();
+        if (!NodePrincipal.isReserved(name) && rejectsAsTooOld.test(session)) {
+            attempts.remove(session.sessionId());
+            String who = hello == null ? "a client" : "the client of the key " + hello.publicKey();
+            gate.onRefused(who + ", which must be updated", RejectReason.UNSUPPORTED_VERSION, nowMs);
+        } else if (attempt.principal != null) {
             accept(session, attempt);
         } else if (hello == null) {
-            String name = new String(credentials, StandardCharsets.ISO_8859_1);
             String who = isName(name) && !name.isEmpty() ? "the name '" + name + "'" : "a client without a name";
             if (isArchive || !ClientTerms.LEADER_PROBE.equals(name)) {
                 gate.onRefused(who, isName(name) ? RejectReason.KEY_REQUIRED : RejectReason.BAD_TEXT, nowMs);

@@ -40,8 +40,7 @@ final class Egress implements EgressSink {
     private final ReportBacklogs backlogs;
     private final Int2ObjectHashMap<ReportCursor> cursors = new Int2ObjectHashMap<>();
     private final Long2ObjectHashMap<Outbox> outboxes = new Long2ObjectHashMap<>();
-    private final OlderMessages olderMessages = new OlderMessages();
-    private final OutboxSender sender = new OutboxSender(olderMessages);
+    private final OutboxSender sender = new OutboxSender();
     private final OutboxTurns turns = new OutboxTurns(sender);
     private final List<Outbox> overflowed = new ArrayList<>();
     private final UnsafeBuffer reply = new UnsafeBuffer(0, 0);
@@ -107,16 +106,6 @@ final class Egress implements EgressSink {
     }
 
     @Override
-    public void onLiquidation(int accountId, long eventSeq) {
-        olderMessages.onLiquidation(accountId, eventSeq);
-    }
-
-    @Override
-    public void onRefund(int accountId, long amount) {
-        olderMessages.onRefund(accountId, amount);
-    }
-
-    @Override
     public void onRules(Genesis genesis) {
         gate.onRules(genesis);
     }
@@ -133,27 +122,10 @@ final class Egress implements EgressSink {
         outboxes.put(connection.id(), new Outbox(connection));
     }
 
-    /** Called before the engine gets a message. */
-    void onMessage(long connectionId, DirectBuffer message) {
-        Outbox outbox = outboxes.get(connectionId);
-        if (outbox != null && outbox.olderClient != null) {
-            outbox.olderClient.onSent(message);
-        }
-    }
-
     /** Takes up the connections and attachments of a snapshot. */
     void resume() {
         cluster.forEachClientSession(this::onOpened);
         engine.resumeEgress();
-        UnsafeBuffer report = new UnsafeBuffer(0, 0);
-        for (ReportCursor cursor : cursors.values()) {
-            OlderClient client = cursor.outbox == null ? null : cursor.outbox.olderClient;
-            long seq = engine.oldestReportSeq(cursor.sessionId);
-            while (client != null && client.least() == 0 && engine.pollReport(cursor.sessionId, seq, report)) {
-                client.onKeptReport(report);
-                seq++;
-            }
-        }
     }
 
     /** Called before the engine learns of it. */
@@ -185,7 +157,7 @@ final class Egress implements EgressSink {
         reply.wrap(buffer, offset, length);
         outbox.finish(ReplyOrder.sessionAttaching(reply));
         ReportCursor behind = unfinishedCursor(outbox, ReplyOrder.sessionReported(reply));
-        if (behind == null && outbox.replies.isEmpty() && sender.sendReply(outbox, reply)) {
+        if (behind == null && outbox.replies.isEmpty() && sender.sendAlone(outbox, reply)) {
             return;
         }
         long before = outbox.replyBytes;

@@ -17,7 +17,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.CommandValidator;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.bundle.internal.BundledRows;
-import org.tallystick.codecs.internal.MessageVersions;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.session.ReportBacklogs;
@@ -116,7 +115,6 @@ public final class ExchangeService implements ClusteredService {
     public static void readSchemas() {
         CommandValidator.ofRules(Rules.NEWEST.version());
         WireSchema.snapshot();
-        MessageVersions.orderEntry();
     }
 
     @Override
@@ -165,7 +163,6 @@ public final class ExchangeService implements ClusteredService {
             if (!holdsReports) {
                 egress.drainHeld();
             }
-            egress.onMessage(session.id(), message);
             engine.onCommand(session.id(), timestamp, cluster.logPosition(), message, 0, length);
             if (!holdsReports) {
                 egress.drain();

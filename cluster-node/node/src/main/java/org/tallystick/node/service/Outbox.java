@@ -12,9 +12,6 @@ final class Outbox {
 
     final ClientSession connection;
 
-    /** Null for a client of this release. */
-    final OlderClient olderClient;
-
     final ArrayDeque<WaitingReply> replies = new ArrayDeque<>(0);
     final ArrayDeque<ReportCursor> cursors = new ArrayDeque<>(0);
 
@@ -42,7 +39,6 @@ final class Outbox {
 
     Outbox(ClientSession connection) {
         this.connection = connection;
-        this.olderClient = OlderClient.of(connection.responseChannel(), connection.encodedPrincipal());
     }
 
     boolean isEmpty() {

@@ -11,8 +11,7 @@ import org.tallystick.engine.session.ReportBacklog;
 
 /**
  * Writes what waits in an {@link Outbox} to its connection, as far as that takes it. A connection that has sent a bundle gets
- * the reports that are ready together in bundles. No report waits for another. A client of an older release gets
- * {@link OlderMessages}.
+ * the reports that are ready together in bundles. No report waits for another.
  */
 final class OutboxSender {
     /** Messages of one session before the next session of the connection has its turn. */
@@ -29,16 +28,11 @@ final class OutboxSender {
     private final BufferClaim claim = new BufferClaim();
     private final UnsafeBuffer report = new UnsafeBuffer(0, 0);
     private final BundleWriter bundle = new BundleWriter();
-    private final OlderMessages olderMessages;
 
     /** The cursor of each report in the bundle, to rewind it if the offer fails. */
     private final ReportCursor[] bundled = new ReportCursor[MessageLimits.MAX_BUNDLE_COUNT];
 
     private boolean isRefused;
-
-    OutboxSender(OlderMessages olderMessages) {
-        this.olderMessages = olderMessages;
-    }
 
     /** Sends up to {@code most} messages, and returns how many. {@link Outbox#isBlocked} shows whether an offer failed. */
     int drain(Outbox outbox, int most) {
@@ -54,14 +48,8 @@ final class OutboxSender {
         return sent;
     }
 
-    /** Sends a reply now; returns false if the offer fails. */
-    boolean sendReply(Outbox outbox, DirectBuffer reply) {
-        DirectBuffer message = prepare(outbox, reply);
-        return message != null && sendAlone(outbox, message);
-    }
-
     private boolean sendFirst(Outbox outbox, ArrayDeque<WaitingReply> replies) {
-        if (!sendReply(outbox, replies.peekFirst().message())) {
+        if (!sendAlone(outbox, replies.peekFirst().message())) {
             return false;
         }
         outbox.replyBytes -= replies.pollFirst().heapBytes();
@@ -104,24 +92,13 @@ final class OutboxSender {
         if (!cursor.reports.poll(cursor.nextSeq, report)) {
             throw new IllegalStateException("session " + cursor.sessionId + " has no report " + cursor.nextSeq);
         }
-        DirectBuffer message = prepare(outbox, report);
         // Packing for a connection that is still full would be wasted work.
         boolean packs = outbox.readsBundles && !outbox.isBlocked;
-        if (message == null || !(packs ? pack(outbox, cursor, message) : sendAlone(outbox, message))) {
+        if (!(packs ? pack(outbox, cursor, report) : sendAlone(outbox, report))) {
             return false;
         }
         cursor.nextSeq++;
         return true;
-    }
-
-    /** The message as the client can read it. Sends what must precede it, and returns null if that offer fails. */
-    private DirectBuffer prepare(Outbox outbox, DirectBuffer message) {
-        OlderClient client = outbox.olderClient;
-        if (client == null) {
-            return message;
-        }
-        DirectBuffer ahead = olderMessages.bundleAhead(client, message);
-        return ahead == null || sendAlone(outbox, ahead) ? olderMessages.translate(client, message) : null;
     }
 
     private boolean pack(Outbox outbox, ReportCursor cursor, DirectBuffer message) {
@@ -137,7 +114,8 @@ final class OutboxSender {
         return true;
     }
 
-    private boolean sendAlone(Outbox outbox, DirectBuffer message) {
+    /** Sends a message now, outside any bundle. Returns false if the offer fails. */
+    boolean sendAlone(Outbox outbox, DirectBuffer message) {
         return flush(outbox) && send(outbox, message);
     }
 

@@ -8,7 +8,7 @@ import org.tallystick.codecs.feed.ReaderRequestDecoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.gateway.GatewayService;
 import org.tallystick.codecs.gateway.HelloDecoder;
-import org.tallystick.codecs.internal.MessageVersions;
+import org.tallystick.codecs.internal.StatedSchema;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.types.RejectReason;
 
@@ -51,8 +51,8 @@ record Hello(
         if (service == GatewayService.NULL_VAL) {
             return Goodbye.rejected(RejectReason.BAD_VALUE, "this gateway has no such service");
         }
-        if (schemaVersion <= MessageVersions.LAST_UNSTATED) {
-            return Goodbye.rejected(RejectReason.UNSUPPORTED_VERSION, "clientVersion must be 3 or more");
+        if (schemaVersion < StatedSchema.OLDEST_SERVED) {
+            return Goodbye.rejected(RejectReason.UNSUPPORTED_VERSION, StatedSchema.TOO_OLD);
         }
         if (shard < ExchangeEndpoint.ANY_SHARD || shard > MessageLimits.MAX_SHARD) {
             return Goodbye.rejected(RejectReason.WRONG_SHARD, "shard must be -1 to " + MessageLimits.MAX_SHARD);

@@ -314,7 +314,7 @@ class BinaryGatewayTest {
                 "LOGON_REJECTED WRONG_SHARD", hello(alice, to -> to.shard(3)).goodbye());
         assertEquals(
                 "LOGON_REJECTED UNSUPPORTED_VERSION",
-                hello(alice, to -> to.clientVersion(0)).goodbye());
+                hello(alice, to -> to.clientVersion(3)).goodbye());
         assertEquals(
                 "LOGON_REJECTED BAD_VALUE",
                 hello(alice, to -> to.service(OWN_VIEW)).goodbye());

@@ -12,7 +12,6 @@ import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.feed.OwnTransactionEncoder;
 import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderPrefixEncoder;
-import org.tallystick.codecs.internal.MessageVersions;
 
 /** Gives each event to those who may see it: to the sessions that follow the market, and to its owner's history. */
 final class Followers implements EventHandler {
@@ -42,7 +41,6 @@ final class Followers implements EventHandler {
     private static final class Follower {
         private final Recipient session;
         private final int participantId;
-        private final int schemaVersion;
         private ExpandableArrayBuffer frames = new ExpandableArrayBuffer();
         private int end;
 
@@ -51,18 +49,13 @@ final class Followers implements EventHandler {
 
         private long toldSeq;
 
-        /** Null for a reader that follows amendments. */
-        private final OlderView older;
-
-        private boolean isMisled;
+        /** A session that is too far behind is closed, and its reader resumes from a snapshot. */
         private boolean isOverrun;
 
         Follower(Recipient session, ReaderState state) {
             this.session = session;
             participantId = session.participantId();
             toldSeq = state.feed().seq();
-            schemaVersion = session.schemaVersion();
-            older = schemaVersion > MessageVersions.LAST_UNSTATED ? null : new OlderView(state, participantId);
         }
 
         void open() {
@@ -70,11 +63,6 @@ final class Followers implements EventHandler {
                 begin = end;
                 end += HEAD;
             }
-        }
-
-        /** A session that is too far behind, or misled, is closed, and its reader resumes from a snapshot. */
-        boolean mustClose() {
-            return isMisled || isOverrun;
         }
     }
 
@@ -100,7 +88,7 @@ final class Followers implements EventHandler {
     void onReport(int participantId, DirectBuffer report) {
         for (int i = dropCopies.size() - 1; i >= 0; i--) {
             Follower each = dropCopies.get(i);
-            if (each.participantId == participantId && !each.mustClose()) {
+            if (each.participantId == participantId && !each.isOverrun) {
                 int length = records.write(each.frames, each.end + PREFIX, feed.seq(), feed.timeNs(), 0, report);
                 prefix.wrap(each.frames, each.end).length(length).kind(ReaderFrame.PAST);
                 advance(each, PREFIX + length);
@@ -124,8 +112,7 @@ final class Followers implements EventHandler {
         boolean isForAll = event.isForAll();
         for (Follower each : all) {
             if ((isForAll || each.participantId == event.owner() || each.participantId == event.otherOwner())
-                    && !each.mustClose()) {
-                each.isMisled = each.older != null && each.older.isWrongAfter(templateId, buffer, offset);
+                    && !each.isOverrun) {
                 each.open();
                 advance(
                         each,
@@ -158,9 +145,9 @@ final class Followers implements EventHandler {
             return;
         }
         int cause = feed.names().session(frame.causeSessionId()).participantId();
+        DirectBuffer entries = state.changedEntries();
         for (Follower each : all) {
-            DirectBuffer entries = state.changedEntries(each.schemaVersion);
-            if ((each.begin != NONE || entries.capacity() > 0) && !each.mustClose()) {
+            if ((each.begin != NONE || entries.capacity() > 0) && !each.isOverrun) {
                 finish(each, entries);
                 if (cause == each.participantId) {
                     transaction.causeSessionId(frame.causeSessionId()).causeClientSeq(frame.causeClientSeq());
@@ -198,7 +185,7 @@ final class Followers implements EventHandler {
     void handOver() {
         for (int i = all.size() - 1; i >= 0; i--) {
             Follower each = all.get(i);
-            if (each.toldSeq < feed.seq() && !each.mustClose()) {
+            if (each.toldSeq < feed.seq() && !each.isOverrun) {
                 finish(each, null);
             }
         }
@@ -210,7 +197,7 @@ final class Followers implements EventHandler {
     private static void handOver(List<Follower> followers) {
         for (int i = followers.size() - 1; i >= 0; i--) {
             Follower each = followers.get(i);
-            if (each.mustClose()) {
+            if (each.isOverrun) {
                 each.session.close();
             } else if (each.end > 0) {
                 each.session.queue(Arrays.copyOf(each.frames.byteArray(), each.end));

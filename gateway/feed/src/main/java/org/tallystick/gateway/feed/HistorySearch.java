@@ -37,8 +37,6 @@ final class HistorySearch {
     private long reportSeq;
     private Segment reading;
     private boolean isAtState;
-    private boolean addsRefunds;
-    private long liquidationNs = Long.MIN_VALUE;
 
     // Of a walk.
     private int recordsLeft;
@@ -114,11 +112,6 @@ final class HistorySearch {
         return reportSeq > 0 && reportSeq <= request.fromReportSeq();
     }
 
-    /** Lets {@link #readPast} give each refund in one batch with its liquidation, as {@link OlderFrames} needs. */
-    void addRefunds() {
-        addsRefunds = true;
-    }
-
     /** Gives the wanted records up to a snapshot. Throws where a report is missing. */
     void readPast(ReaderRequestDecoder request, ServedMarket.Cut state, Sink sink) throws IOException {
         int first = 0;
@@ -165,17 +158,12 @@ final class HistorySearch {
                     reading, "report " + number + " follows report " + reportSeq + " in " + reading.file());
         }
         reportSeq = number > 0 ? number : reportSeq;
-        // A refund is in the transaction of its liquidation, and so has the same time.
-        boolean mayRefund = addsRefunds && found.timeNs() == liquidationNs;
-        if (found.seq() >= request.fromSeq() && found.isFrom(request.fromReportSeq())
-                || mayRefund && found.isRefund()) {
-            if (batch.size() >= (mayRefund ? Recipient.MOST_QUEUED_BYTES : History.CHUNK_LENGTH)
-                    && found.seq() != batchSeq) {
+        if (found.seq() >= request.fromSeq() && found.isFrom(request.fromReportSeq())) {
+            if (batch.size() >= History.CHUNK_LENGTH && found.seq() != batchSeq) {
                 sink.accept(batch.toByteArray());
                 batch.reset();
             }
             batchSeq = found.seq();
-            liquidationNs = addsRefunds && found.isLiquidation() ? found.timeNs() : liquidationNs;
             found.copyTo(batch);
         }
         return true;

@@ -23,6 +23,7 @@ import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderPrefixDecoder;
 import org.tallystick.codecs.feed.ReaderRequestDecoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
+import org.tallystick.codecs.internal.StatedSchema;
 import org.tallystick.codecs.keys.Handshake;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.keys.StatedSite;
@@ -173,6 +174,12 @@ final class Login {
             return;
         }
         request.wrap(new UnsafeBuffer(content.array()), 0, ReaderRequestDecoder.BLOCK_LENGTH, 0);
+        // A request for a view states the schema version in greatestSeq. The oldest readers leave that at its maximum.
+        long version = request.greatestSeq();
+        if (!wantsAll() && (version < StatedSchema.OLDEST_SERVED || version > Character.MAX_VALUE)) {
+            end(StatedSchema.TOO_OLD);
+            return;
+        }
         key = VerifyingKey.isKey(request.publicKey()) ? new VerifyingKey(request.publicKey()) : null;
         claim = UNKNOWN_CLAIM;
         prefix.clear();

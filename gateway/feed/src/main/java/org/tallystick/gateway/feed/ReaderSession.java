@@ -18,12 +18,10 @@ import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.tallystick.client.access.KeyTable;
 import org.tallystick.client.transport.ReaderLink;
-import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderRequestDecoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.feed.ReportsRequestDecoder;
-import org.tallystick.codecs.internal.MessageVersions;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.common.KeyLookup;
@@ -51,9 +49,6 @@ final class ReaderSession implements Runnable, Recipient {
     private final ServedMarket market;
     private final ReaderRequestDecoder request;
     private final Reader reader;
-
-    /** Null for a reader of this release. */
-    private final OlderFrames older;
 
     private volatile long stateBytes;
 
@@ -96,17 +91,6 @@ final class ReaderSession implements Runnable, Recipient {
         this.market = market;
         this.request = request;
         this.reader = reader;
-        int version = schemaVersion();
-        older = version < Rules.NEWEST.schemaVersion() ? new OlderFrames(version, request.fromReportSeq() > 0) : null;
-    }
-
-    /** Only a request for a participant's view states it. */
-    @Override
-    public int schemaVersion() {
-        long stated = isForWholeState(request) ? Rules.NEWEST.schemaVersion() : request.greatestSeq();
-        return stated > MessageVersions.LAST_UNSTATED && stated <= Character.MAX_VALUE
-                ? (int) stated
-                : MessageVersions.LAST_UNSTATED;
     }
 
     static boolean isForWholeState(ReaderRequestDecoder request) {
@@ -321,14 +305,8 @@ final class ReaderSession implements Runnable, Recipient {
     }
 
     private void sendPast(HistorySearch search, ServedMarket.Cut state) throws IOException {
-        if (older != null) {
-            search.addRefunds();
-        }
         searchInTurns(sink -> search.readPast(
-                request,
-                state,
-                records -> sink.accept(
-                        older == null ? market.history.ended.prependTo(records, participantId()) : records)));
+                request, state, records -> sink.accept(market.history.ended.prependTo(records, participantId()))));
     }
 
     /** The turn is given up for each write, so a slow reader does not hold up the other searches of its participant. */
@@ -384,7 +362,7 @@ final class ReaderSession implements Runnable, Recipient {
     }
 
     private void send(ReaderFrame kind, byte[] content) throws IOException {
-        if (older == null && content.length > History.CHUNK_LENGTH) {
+        if (content.length > History.CHUNK_LENGTH) {
             // A frame would copy a snapshot.
             write(ReaderLink.prefix(kind, content.length));
             write(ByteBuffer.wrap(content));
@@ -394,9 +372,6 @@ final class ReaderSession implements Runnable, Recipient {
     }
 
     private void write(ByteBuffer bytes) throws IOException {
-        if (older != null) {
-            older.downgrade(bytes);
-        }
         deadlineNs = System.nanoTime() + WRITE_NS;
         // Java copies through a direct buffer as large as what it is given.
         for (int end = bytes.limit(); bytes.position() < end; ) {

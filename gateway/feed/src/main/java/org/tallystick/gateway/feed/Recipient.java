@@ -9,8 +9,6 @@ interface Recipient {
 
     int participantId();
 
-    int schemaVersion();
-
     /** Takes frames of transactions from the feed's thread. */
     void queue(byte[] frames);
 

@@ -19,15 +19,12 @@ import org.tallystick.client.market.DropCopy;
 import org.tallystick.codecs.EventStreamFormat;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
-import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.entry.ReportHeaderEncoder;
 import org.tallystick.codecs.entry.TradeBustReportDecoder;
-import org.tallystick.codecs.events.ClosedOutDecoder;
 import org.tallystick.codecs.events.ReportsCountedDecoder;
 import org.tallystick.codecs.events.SessionAttachedDecoder;
-import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.feed.OwnRecordDecoder;
 import org.tallystick.codecs.feed.OwnRecordEncoder;
 import org.tallystick.codecs.schema.FieldKind;
@@ -37,7 +34,6 @@ import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.OrderTermsDecoder;
 import org.tallystick.codecs.types.Topic;
-import org.tallystick.codecs.types.TransferKind;
 
 /** Writes and reads the {@code OwnRecord}s that hold a participant's reports and events. One thread at a time. */
 final class Records {
@@ -64,8 +60,6 @@ final class Records {
     private final SessionAttachedDecoder attached = new SessionAttachedDecoder();
     private final ReportsCountedDecoder counted = new ReportsCountedDecoder();
     private final TradeBustReportDecoder bust = new TradeBustReportDecoder();
-    private final TransferBookedDecoder transfer = new TransferBookedDecoder();
-    private final ClosedOutDecoder closedOut = new ClosedOutDecoder();
     private final CRC32C crc = new CRC32C();
     private final long[] keys = new long[Chain.values().length];
     private DirectBuffer buffer;
@@ -213,20 +207,6 @@ final class Records {
             message.wrap(buffer, offset + BODY, header.blockLength(), header.version());
         }
         return isSame;
-    }
-
-    /** Whether the record is the transfer that returns a part of a liquidation charge. */
-    boolean isRefund() {
-        return holds(transfer) && transfer.transferKindRaw() == TransferKind.REFUND.value();
-    }
-
-    /** Whether the record states a liquidation charge, as an event or as a report. */
-    boolean isLiquidation() {
-        return holds(closedOut) || isReport(LiquidationReportDecoder.TEMPLATE_ID);
-    }
-
-    long timeNs() {
-        return decoder.engineTime();
     }
 
     /** Whether it is an event that states a session's next report number. */

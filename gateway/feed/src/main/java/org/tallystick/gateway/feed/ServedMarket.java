@@ -297,7 +297,7 @@ final class ServedMarket implements AutoCloseable {
                 History.isAbsent(feed, id) ? Cut.UNCOUNTED : feed.dropCopy().lastReportSeq(id);
         byte[] saved = switch (request.kind) {
             case DROP_COPY -> dropCopyState(reportSeq);
-            case FOLLOW -> state.saveViewOf(id, session.schemaVersion());
+            case FOLLOW -> state.saveViewOf(id);
             default -> feed.save();
         };
         session.holdState(saved.length);

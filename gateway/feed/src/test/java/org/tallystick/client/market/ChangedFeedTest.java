@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -222,18 +221,6 @@ class ChangedFeedTest {
 
         assertEquals(List.of("NEW"), heard);
         assertNull(state.feed().book("OLD"));
-    }
-
-    @Test
-    void shouldGiveOlderReadersAnotherDefinitionOnlyForEachRename() {
-        int id = list("A");
-        Set<ByteBuffer> seen = new HashSet<>(Set.of(ByteBuffer.wrap(state.kept().olderDefinition(id))));
-        for (String symbol : List.of("B", "A", "B")) {
-            send("AmendRequest", id, "tickSize", 2);
-            assertFalse(seen.add(ByteBuffer.wrap(state.kept().olderDefinition(id))));
-            send("RenameRequest", id, "newSymbol", symbol);
-            assertTrue(seen.add(ByteBuffer.wrap(state.kept().olderDefinition(id))));
-        }
     }
 
     @Test

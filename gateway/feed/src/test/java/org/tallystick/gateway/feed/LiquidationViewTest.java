@@ -3,6 +3,7 @@ package org.tallystick.gateway.feed;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.client.BlockingClient;
 import org.tallystick.client.clearing.Liquidation;
 import org.tallystick.client.market.DropCopyListener;
@@ -36,6 +39,7 @@ import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.feed.OwnTransactionDecoder;
 import org.tallystick.codecs.feed.ReaderFrame;
 import org.tallystick.codecs.feed.ReaderRequestKind;
+import org.tallystick.codecs.internal.StatedSchema;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.RejectReason;
@@ -173,37 +177,45 @@ class LiquidationViewTest {
     }
 
     @Test
-    void shouldStateTheNetChargeOnlyToAnOlderReader() throws IOException {
-        try (ReaderLink older = follow(3, Long.MAX_VALUE, 0);
-                ReaderLink newer = follow(4, Long.MAX_VALUE, 0)) {
-            money(older, ReaderFrame.END);
-            money(newer, ReaderFrame.END);
+    void shouldStateTheWholeChargeAndItsRefund() throws IOException {
+        try (ReaderLink link = follow(Long.MAX_VALUE, 0)) {
+            money(link, ReaderFrame.END);
             enter(BOB, order -> order.sell(250).limit(10_00));
             enter(ALICE, order -> order.buy(250).limit(10_00));
             enter(CAROL, order -> order.buy(250).limit(9_20));
             venue.market.treasury().mark(SYMBOL, new BigDecimal("9.20"));
 
-            assertEquals("event 9875, CLOSE_OUT 9875, REFUND 8725", money(newer, null));
-            assertEquals("event 1150, CLOSE_OUT 9875, CLOSE_OUT 8725", money(older, null));
+            assertEquals("event 9875, CLOSE_OUT 9875, REFUND 8725", money(link, null));
         }
-        assertEquals("report 9875, event 9875, CLOSE_OUT 9875, REFUND 8725", pastMoney(4, 0));
-        assertEquals("report 1150, event 1150, CLOSE_OUT 9875, CLOSE_OUT 8725", pastMoney(3, 0));
-        assertEquals("report 9875", pastMoney(4, 1));
-        assertEquals("report 1150", pastMoney(3, 1));
+        assertEquals("report 9875, event 9875, CLOSE_OUT 9875, REFUND 8725", pastMoney(0));
+        assertEquals("report 9875", pastMoney(1));
     }
 
-    private ReaderLink follow(int schemaVersion, long fromSeq, long fromReportSeq) throws IOException {
+    @ParameterizedTest
+    @CsvSource({"FOLLOW, 3", "FOLLOW, 9223372036854775807", "ORDER, 0", "DROP_COPY, 3", "REPORTS, 3"})
+    void shouldTellAnOldReaderToUpdate(ReaderRequestKind kind, long statedVersion) throws IOException {
+        try (ReaderLink link = new ReaderLink(
+                address,
+                embedded.eventStreamConfig().key(venue.keys.get(ALICE)),
+                ReaderLink.request(kind).greatestSeq(statedVersion))) {
+            IOException rejection = assertThrows(IOException.class, () -> {
+                while (link.poll() == null) {
+                    Polling.pause();
+                }
+            });
+            assertEquals(StatedSchema.TOO_OLD, rejection.getMessage());
+        }
+    }
+
+    private ReaderLink follow(long fromSeq, long fromReportSeq) throws IOException {
         return new ReaderLink(
                 address,
                 embedded.eventStreamConfig().key(venue.keys.get(ALICE)),
-                ReaderLink.request(ReaderRequestKind.FOLLOW)
-                        .greatestSeq(schemaVersion)
-                        .fromSeq(fromSeq)
-                        .fromReportSeq(fromReportSeq));
+                ReaderLink.request(ReaderRequestKind.FOLLOW).fromSeq(fromSeq).fromReportSeq(fromReportSeq));
     }
 
-    private String pastMoney(int schemaVersion, long fromReportSeq) throws IOException {
-        try (ReaderLink link = follow(schemaVersion, 1, fromReportSeq)) {
+    private String pastMoney(long fromReportSeq) throws IOException {
+        try (ReaderLink link = follow(1, fromReportSeq)) {
             return money(link, ReaderFrame.END);
         }
     }
@@ -236,7 +248,9 @@ class LiquidationViewTest {
             amounts.add("report " + report.charge());
         } else if (found.holds(event)) {
             amounts.add("event " + event.charge());
-        } else if (found.holds(transfer) && (found.isRefund() || transfer.transferKind() == TransferKind.CLOSE_OUT)) {
+        } else if (found.holds(transfer)
+                && (transfer.transferKind() == TransferKind.REFUND
+                        || transfer.transferKind() == TransferKind.CLOSE_OUT)) {
             amounts.add(transfer.transferKind() + " " + transfer.amount());
         }
     }
