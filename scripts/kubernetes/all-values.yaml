@@ -16,7 +16,7 @@ gateway:
   trustedProxies: [10.0.0.0/8]
   restoredAt: "2026-03-01T09:30:00Z"
   drainSeconds: 40
-  extraArgs: [--keep-history=30d, --time-decimals=6]
+  extraArgs: [--keep-history=30d]
   service: {type: LoadBalancer, externalTrafficPolicy: Local, annotations: {example.com/internal: "true"}}
 fix: {tlsSecret: tls}
 binary: {enabled: true, tlsSecret: tls}

@@ -176,13 +176,6 @@ public final class GatewayCommand extends TallyCommand {
     private long restoredAtNs;
 
     @Option(
-            names = "--time-decimals",
-            paramLabel = "N",
-            description =
-                    "6 truncates all times to six decimals; 9 writes nine where six would lose data; default: ${DEFAULT-VALUE}.")
-    private int timeDecimals = 9;
-
-    @Option(
             names = "--wait",
             description = "Wait for a cluster that is not up yet, in place of exit code 1. A shard file implies it.")
     private boolean waits;
@@ -244,8 +237,7 @@ public final class GatewayCommand extends TallyCommand {
     }
 
     private Gateway.Builder builder() {
-        GatewayConfig config = configure(GatewayConfig.ofRecorded(recorded, server.data()));
-        return checked("", () -> Gateway.builder(config).timeDecimals(timeDecimals));
+        return Gateway.builder(configure(GatewayConfig.ofRecorded(recorded, server.data())));
     }
 
     private int serveLive() throws IOException {

@@ -26,7 +26,6 @@ import org.tallystick.gateway.door.Allowances;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.http.Dispatcher;
 import org.tallystick.gateway.http.Routes;
-import org.tallystick.gateway.http.TimeDecimals;
 import org.tallystick.gateway.market.HistoryLoss;
 
 /**
@@ -84,22 +83,10 @@ public final class Gateway implements AutoCloseable {
     /** Starts a gateway with further settings. */
     public static final class Builder {
         private final GatewayConfig config;
-        private TimeDecimals timeDecimals = TimeDecimals.NINE;
         private ServerCertificate certificate;
 
         private Builder(GatewayConfig config) {
             this.config = config;
-        }
-
-        /**
-         * {@return this} With 6, all times in JSON, CSV and WebSocket messages are truncated to six decimals. With 9, the
-         * default, they have nine where six would lose data.
-         *
-         * @throws IllegalArgumentException for any other number
-         */
-        public Builder timeDecimals(int decimals) {
-            timeDecimals = TimeDecimals.of(decimals);
-            return this;
         }
 
         /**
@@ -123,7 +110,6 @@ public final class Gateway implements AutoCloseable {
                 gateway.server = new WebServer(config, certificate);
                 gateway.server.probes.liveness(gateway::stall);
                 gateway.server.probes.require(() -> gateway.firstReason(MarketService::historyObstacle));
-                timeDecimals.setOn(gateway.server.jetty());
                 gateway.address = gateway.server.address();
                 gateway.server.start();
             });

@@ -125,11 +125,8 @@ final class MarketService implements AutoCloseable {
         store.want(firstSeq);
         store.yieldTo(lag::eventSeq);
         routes.get("/openapi.json", RouteRole.PUBLIC, Scope.GATEWAY, call -> OpenApi.describe(routes))
-                .lenient()
                 .local();
-        routes.get("/health", RouteRole.PUBLIC, Scope.STATUS, call -> health())
-                .jsonOnly()
-                .lenient();
+        routes.get("/health", RouteRole.PUBLIC, Scope.STATUS, call -> health()).jsonOnly();
         RequestAuthenticator.Log log = link == null ? RequestAuthenticator.Log.NONE : link;
         new SessionRoutes(config, market, identities, sites, log).addTo(routes);
         RequestAuthenticator entrance = new RequestAuthenticator(allowances, sites, identities, log, loss);
@@ -143,8 +140,7 @@ final class MarketService implements AutoCloseable {
         MarketRoutes.add(routes, market);
         HistoryRoutes.add(routes, market, store);
         own(new SealRoutes(config, market, record)).addTo(routes);
-        routes.get("/ws", RouteRole.PUBLIC, Scope.SOCKET, call -> sockets.upgrade(call, messages.ofSocket(call)))
-                .lenient();
+        routes.get("/ws", RouteRole.PUBLIC, Scope.SOCKET, call -> sockets.upgrade(call, messages.ofSocket(call)));
         return new ServedShard(orders, loss, identities, entrance, routes);
     }
 

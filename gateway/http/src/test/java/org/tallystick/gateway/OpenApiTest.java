@@ -38,10 +38,6 @@ import org.tallystick.testing.WebClient;
 /** The description that a gateway serves, against its routes, its answers and the fields that it takes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OpenApiTest {
-    /** The queries of the first release with HTTP. */
-    private static final String LENIENT = ".*/(openapi.json|health|session|all|.assetID.|LOB\\w+|marketPrice|BASpread"
-            + "|priceHistory|trades|fills|positions|open|ended|why|orders/.orderID.|orders/by-client-id/.*)";
-
     private static final String BID = "{'side':'buy','type':'limit','qty':10,'limit':10,'oco':{'stopPrice':20}}";
     private static final Map<String, String> BODIES = """
             makeOrder BID
@@ -345,12 +341,6 @@ class OpenApiTest {
         assertEquals(
                 "400 UNKNOWN_FIELD acount",
                 user.send(route.method(), path + "?acount=1", body).join().error(),
-                name);
-        WebClient.Answer unknown =
-                user.send(route.method(), path + "?unknown=1", body).join();
-        assertEquals(
-                route.path().matches(LENIENT) ? "ignored parameters: unknown" : "400 UNKNOWN_FIELD unknown",
-                unknown.status() == 200 ? unknown.header("Tally-Warning") : unknown.error(),
                 name);
         if (operation.has("x-csv")) {
             assertEquals(200, user.text(route.method(), path + "?format=csv").statusCode(), name);

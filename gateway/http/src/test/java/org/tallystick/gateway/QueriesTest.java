@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -25,11 +24,9 @@ import org.tallystick.testing.WebClient;
 /** What bots and researchers write into requests, and the lists that they get. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class QueriesTest {
-    private static final String WARNING = "Tally-Warning";
-    private static final String PAGE = "http://127.0.0.1:1";
     private static final String MAKE = "/orders/makeOrder";
     private final GatewayFixture fixture = new GatewayFixture();
-    private final Gateway gateway = fixture.start(config -> config.peers(List.of(URI.create(PAGE))));
+    private final Gateway gateway = fixture.start();
     private final WebClient alice = fixture.user("ALICE", gateway);
     private final WebClient bob = fixture.user("BOB", gateway);
     private final WebClient operator = fixture.user("OPERATOR", gateway);
@@ -83,41 +80,10 @@ class QueriesTest {
     }
 
     @Test
-    void shouldIgnoreAnUnknownParameterAndNameIt() {
-        for (String name :
-                "t ts v cacheBuster nonce timestamp recvWindow traceId utm_source limit pageSize order".split(" ")) {
-            WebClient.Answer answer = alice.get("/positions?" + name + "=1");
-            assertEquals(alice.get("/positions").ok(), answer.ok(), name);
-            assertEquals("ignored parameters: " + name, answer.header(WARNING));
-        }
-        assertEquals(List.of(), alice.get("/assets/all?_=1").headers().allValues(WARNING));
-        assertEquals(
-                List.of("ignored parameters: t, x"),
-                alice.text("GET", "/assets/all?t=1&format=csv&x").headers().allValues(WARNING));
-        assertEquals(
-                "ignored parameters: note",
-                alice.post("/assets/ABC/data/priceHistory", "{'note':1}").header(WARNING));
-    }
-
-    @Test
-    void shouldKeepTheWarningShortAndReadableByAPage() {
-        WebClient.Answer answer = alice.with("Origin", PAGE)
-                .get("/assets/all?x%0D%0Ay:%3C%C3%A4=1&" + "z".repeat(3_000) + "&a&b&c&d&e&f&g");
-
-        assertEquals(
-                "ignored parameters: x%0D%0Ay%3A%3C%C3%A4, " + "z".repeat(32) + "..., a, b, c, d, e, f, ...",
-                answer.header(WARNING));
-        assertTrue(answer.header("Access-Control-Expose-Headers").contains(WARNING));
-    }
-
-    @Test
-    void shouldNeverIgnoreWhatLooksLikeAFilter() {
-        String names = "symbol symbols instrument side currency participant shard status Account ACCOUNTID account_id"
-                + " acount accuont aset symbl tikcer orderId order_id startTime end_date form untill minPrice id";
-        for (String name : names.split(" ")) {
-            assertEquals(
-                    "400 UNKNOWN_FIELD " + name,
-                    alice.get("/fills?t=1&" + name + "=1").error());
+    void shouldRejectEveryUnknownParameter() {
+        for (String path : List.of("/fills", "/positions", "/assets/all", "/health", "/session")) {
+            assertEquals("400 UNKNOWN_FIELD t", alice.get(path + "?t=1").error());
+            alice.get(path + "?_=1").ok();
         }
     }
 

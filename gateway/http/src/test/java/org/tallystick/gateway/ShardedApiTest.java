@@ -86,7 +86,7 @@ class ShardedApiTest {
                     .ok();
         }
 
-        WebClient.Answer first = fund.get("/orders/ended?account=a&order=asc&limit=1&t=1");
+        WebClient.Answer first = fund.get("/orders/ended?account=a&order=asc&limit=1");
         JsonNode rest =
                 fund.get("/orders/ended?account=a&after=" + first.text("next")).ok();
         assertEquals(
@@ -99,8 +99,7 @@ class ShardedApiTest {
                 List.of("XYZ far"), fund.get("/orders/ended?account=far").ok().findValuesAsText("clientOrderID"));
         assertEquals(
                 "404 UNKNOWN_ACCOUNT account", alice.get("/fills?account=far").error());
-        assertEquals("ignored parameters: t", first.header("Tally-Warning"));
-        assertEquals("ignored parameters: t", fund.get("/assets/XYZ?t=1").header("Tally-Warning"));
+        assertEquals("400 UNKNOWN_FIELD t", fund.get("/assets/XYZ?t=1").error());
         assertEquals("400 UNKNOWN_FIELD shards", fund.get("/fills?shards=5").error());
     }
 

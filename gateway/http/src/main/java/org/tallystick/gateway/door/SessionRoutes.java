@@ -38,14 +38,11 @@ public record SessionRoutes(
                         RouteRole.PUBLIC,
                         Scope.ANY,
                         call -> describe(call, call.caller(), identities.logIn(call)))
-                .lenient()
                 .local();
         routes.post("/session", RouteRole.PUBLIC, Scope.ANY, this::logIn)
-                .lenient()
                 .local()
                 .once();
         routes.add("DELETE", "/session", RouteRole.PUBLIC, Scope.ANY, this::logOut)
-                .lenient()
                 .local();
     }
 

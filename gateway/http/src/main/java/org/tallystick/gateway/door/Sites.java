@@ -159,7 +159,7 @@ public final class Sites {
                 .put(
                         "Access-Control-Expose-Headers",
                         "Retry-After, RateLimit-Limit, RateLimit-Remaining, Tally-Seq, Tally-Next,"
-                                + " Tally-Kept-From, Tally-Repeated, Tally-History, Tally-Warning, Tally-Takeover");
+                                + " Tally-Kept-From, Tally-Repeated, Tally-History, Tally-Takeover");
         if (request.getMethod().equals("OPTIONS")) {
             headers.put("Access-Control-Allow-Methods", "GET, POST, DELETE")
                     .put(

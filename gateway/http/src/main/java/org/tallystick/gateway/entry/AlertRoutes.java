@@ -18,7 +18,7 @@ import org.tallystick.gateway.market.OwnTransaction;
 record AlertRoutes(OrderRequests requests) {
     void addTo(Routes routes) {
         routes.post("/assets/{assetID}/alerts/makeAlert", RouteRole.TRADE, Scope.ONE, requests.command(this::make));
-        routes.get("/alerts/open", RouteRole.VIEW, Scope.ROWS, this::open).csv().lenient();
+        routes.get("/alerts/open", RouteRole.VIEW, Scope.ROWS, this::open).csv();
         routes.post("/alerts/cancelAlert/{alertID}", RouteRole.TRADE, Scope.ONE, this::cancel)
                 .cancels();
     }

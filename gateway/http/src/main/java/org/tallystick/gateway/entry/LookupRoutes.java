@@ -19,12 +19,9 @@ record LookupRoutes(OrderRequests requests) {
     void addTo(Routes routes) {
         for (String orders : List.of("/orders/", "/assets/{assetID}/orders/")) {
             routes.get(orders + "open", RouteRole.VIEW, Scope.OPEN_ORDERS, this::open)
-                    .csv()
-                    .lenient();
-            routes.get(orders + "{orderID}", RouteRole.VIEW, Scope.ONE, call -> describe(call, requests.order(call)))
-                    .lenient();
-            routes.get(orders + "by-client-id/{clientOrderID}", RouteRole.VIEW, Scope.CLIENT_ID, this::named)
-                    .lenient();
+                    .csv();
+            routes.get(orders + "{orderID}", RouteRole.VIEW, Scope.ONE, call -> describe(call, requests.order(call)));
+            routes.get(orders + "by-client-id/{clientOrderID}", RouteRole.VIEW, Scope.CLIENT_ID, this::named);
         }
     }
 

@@ -74,20 +74,17 @@ public final class HistoryRoutes {
                             RouteRole.PUBLIC,
                             Scope.ONE,
                             past.list(past::candles, true))
-                    .csv("candles")
-                    .lenient();
+                    .csv("candles");
             routes.add(
                             method,
                             "/assets/{assetID}/data/LOBHistory",
                             RouteRole.PUBLIC,
                             Scope.ONE,
                             past.list(past::books, true, store::booksStart))
-                    .csv("books")
-                    .lenient();
+                    .csv("books");
         }
         routes.get("/assets/{assetID}/data/trades", RouteRole.PUBLIC, Scope.ONE, past.list(past::trades, false))
-                .csv("trades")
-                .lenient();
+                .csv("trades");
         new MoneyHistory(market, store).addTo(routes, action -> past.list(action, false));
         DelistedAssets delisted = new DelistedAssets(market, store);
         market.askForDelisted(delisted::find);
@@ -96,16 +93,13 @@ public final class HistoryRoutes {
         routes.get("/restores", RouteRole.PUBLIC, Scope.ONE, past.list(call -> store.restores(market.seq()), false));
         market.askForOldBusts(past::isBusted);
         routes.get("/fills", RouteRole.VIEW, Scope.HISTORY, past.list(past::fills, false))
-                .csv("fills")
-                .lenient();
+                .csv("fills");
         routes.get("/orders/ended", RouteRole.VIEW, Scope.HISTORY, past.list(past::ended, false))
-                .csv("orders")
-                .lenient();
+                .csv("orders");
         routes.get("/alerts/triggered", RouteRole.VIEW, Scope.HISTORY, past.list(past::triggeredAlerts, false))
                 .csv("alerts");
         routes.get("/orders/{orderID}/why", RouteRole.VIEW, Scope.ONE, past::why)
-                .csv("steps")
-                .lenient();
+                .csv("steps");
     }
 
     /** A list waits until the market has its past, and says where the history begins unless it has all. */

@@ -3,8 +3,6 @@ package org.tallystick.gateway.http;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -94,7 +92,7 @@ record CsvAnswer(JsonPointer rows, boolean isBook, List<Column> columns) {
     /** {@return the rows of an answer} What a client needs beside them goes into the headers. */
     PlainText write(Object answer, Call call) {
         Response response = call.response();
-        JsonNode json = treeOf(answer, TimeDecimals.of(response.getRequest()));
+        JsonNode json = ApiJson.MAPPER.valueToTree(answer);
         if (json.hasNonNull("next")) {
             call.requirePaging();
         }
@@ -111,16 +109,6 @@ record CsvAnswer(JsonPointer rows, boolean isBook, List<Column> columns) {
                         isBook ? Stream.concat(levels(row, BIDS, "BUY"), levels(row, ASKS, "SELL")) : Stream.of(row))
                 .forEach(row -> text.append(line(column -> column.cell(row))));
         return new PlainText(text.toString(), "text/csv");
-    }
-
-    private static JsonNode treeOf(Object answer, TimeDecimals decimals) {
-        try {
-            return decimals == TimeDecimals.NINE
-                    ? ApiJson.MAPPER.valueToTree(answer)
-                    : ApiJson.MAPPER.readTree(decimals.truncate(ApiJson.bytes(answer)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private String line(Function<Column, String> cell) {

@@ -138,8 +138,7 @@ public final class Dispatcher extends Handler.Abstract {
         }
         byte[] bytes = answer instanceof PlainText plain
                 ? plain.text().getBytes(StandardCharsets.UTF_8)
-                : TimeDecimals.of(response.getRequest())
-                        .truncate(answer instanceof byte[] json ? json : ApiJson.bytes(answer));
+                : answer instanceof byte[] json ? json : ApiJson.bytes(answer);
         response.setStatus(status);
         HttpFields.Mutable headers = response.getHeaders()
                 .put(

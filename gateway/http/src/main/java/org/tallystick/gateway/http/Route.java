@@ -28,7 +28,6 @@ public final class Route {
     private final Action action;
     private String csvRows;
     private boolean isJsonOnly;
-    private boolean isLenient;
     private boolean isLocal;
     private boolean isCancel;
     private boolean isOnce;
@@ -67,12 +66,6 @@ public final class Route {
         return this;
     }
 
-    /** Ignores unknown parameters other than filters, which released clients rely on. Not for commands or new routes. */
-    public Route lenient() {
-        isLenient = true;
-        return this;
-    }
-
     public Scope scope() {
         return scope;
     }
@@ -84,10 +77,6 @@ public final class Route {
 
     boolean isJsonOnly() {
         return isJsonOnly;
-    }
-
-    boolean isLenient() {
-        return isLenient;
     }
 
     /** Answers without catching up with the exchange first. */
@@ -153,7 +142,6 @@ public final class Route {
         Route route = new Route(method, path, roles, scope, other);
         route.csvRows = csvRows;
         route.isJsonOnly = isJsonOnly;
-        route.isLenient = isLenient;
         route.isLocal = isLocal;
         route.isCancel = isCancel;
         route.isOnce = isOnce;

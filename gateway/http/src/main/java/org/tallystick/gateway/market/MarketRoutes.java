@@ -48,14 +48,12 @@ public final class MarketRoutes {
 
     public static void add(Routes routes, MarketState market) {
         routes.get("/assets/all", RouteRole.PUBLIC, Scope.INSTRUMENTS, call -> assets(market, askedAsset(market, call)))
-                .csv()
-                .lenient();
+                .csv();
         routes.get(
-                        "/assets/{assetID}",
-                        RouteRole.PUBLIC,
-                        Scope.ONE,
-                        call -> describe(market, pastAsset(market, call.path("assetID"), "assetID")))
-                .lenient();
+                "/assets/{assetID}",
+                RouteRole.PUBLIC,
+                Scope.ONE,
+                call -> describe(market, pastAsset(market, call.path("assetID"), "assetID")));
         routes.get("/assets/{assetID}/data/LOBSnapshot", RouteRole.PUBLIC, Scope.ONE, call -> {
                     int depth = (int) call.number("depth", 1, MAX_DEPTH, DEFAULT_DEPTH);
                     return read(
@@ -63,20 +61,17 @@ public final class MarketRoutes {
                             call,
                             data -> data.book.putLevels(ofBook(data).put("checksum", data.book.checksum()), depth));
                 })
-                .csv()
-                .lenient();
+                .csv();
         routes.get(
-                        "/assets/{assetID}/data/marketPrice",
-                        RouteRole.PUBLIC,
-                        Scope.ONE,
-                        call -> read(market, call, MarketRoutes::price))
-                .lenient();
+                "/assets/{assetID}/data/marketPrice",
+                RouteRole.PUBLIC,
+                Scope.ONE,
+                call -> read(market, call, MarketRoutes::price));
         routes.get(
-                        "/assets/{assetID}/data/BASpread",
-                        RouteRole.PUBLIC,
-                        Scope.ONE,
-                        call -> read(market, call, MarketRoutes::spread))
-                .lenient();
+                "/assets/{assetID}/data/BASpread",
+                RouteRole.PUBLIC,
+                Scope.ONE,
+                call -> read(market, call, MarketRoutes::spread));
         routes.get(
                         "/calendars",
                         RouteRole.PUBLIC,
@@ -100,7 +95,6 @@ public final class MarketRoutes {
                         call -> only(
                                 askedAsset(market, call), holdings(market, call, Accounts::positions), "positions"))
                 .csv("positions")
-                .lenient()
                 .reads();
         routes.get("/balances", AskedAccounts.ROLES, Scope.HOLDINGS, call -> balances(market, call))
                 .csv("balances")

@@ -104,9 +104,7 @@ final class MarketSubscriber extends Subscriber {
         day.control(
                 playing == null ? null : playing.asBoolean(),
                 speed == null ? null : speed.asDouble(),
-                request.has("seek")
-                        ? link.timeDecimals.lastNsOf(ApiText.timeNs("seek", ApiText.of(request.get("seek"))))
-                        : null);
+                request.has("seek") ? ApiText.timeNs("seek", ApiText.of(request.get("seek"))) : null);
         return Sparse.object().put("type", "ok");
     }
 }

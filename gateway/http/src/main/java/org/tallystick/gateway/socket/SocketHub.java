@@ -33,7 +33,6 @@ import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
 import org.tallystick.gateway.http.Caller;
-import org.tallystick.gateway.http.TimeDecimals;
 import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.RecordedDay;
@@ -117,7 +116,7 @@ public final class SocketHub implements AutoCloseable {
 
     private boolean handshake(Call call, SocketOrders orders) throws IOException {
         Caller caller = call.caller();
-        SocketLink link = new SocketLink(limits, TimeDecimals.of(call.request()), orders, requests, opened -> {
+        SocketLink link = new SocketLink(limits, orders, requests, opened -> {
             admitted.incrementAndGet();
             arrivals.add(newSubscriber.apply(opened, caller));
             worker.wake();

@@ -19,14 +19,12 @@ import org.eclipse.jetty.websocket.core.Frame;
 import org.eclipse.jetty.websocket.core.FrameHandler;
 import org.eclipse.jetty.websocket.core.OpCode;
 import org.tallystick.base.Doorbell;
-import org.tallystick.gateway.http.TimeDecimals;
 
 /** The frames of one socket. Jetty's threads bring requests; the hub's thread takes them, writes and closes. Only the answers to orders are written by the thread that has them. */
 final class SocketLink implements FrameHandler {
     private static final long REQUEST_COST_NS = TimeUnit.SECONDS.toNanos(1) / SocketLimits.REQUESTS_A_SECOND;
     private static final long PING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(15);
 
-    final TimeDecimals timeDecimals;
     private final SocketLimits limits;
     private final Consumer<SocketLink> onOpen;
     private final SocketOrders orders;
@@ -53,14 +51,8 @@ final class SocketLink implements FrameHandler {
     private boolean isClosing;
     private long closedNs;
 
-    SocketLink(
-            SocketLimits limits,
-            TimeDecimals timeDecimals,
-            SocketOrders orders,
-            Doorbell hub,
-            Consumer<SocketLink> onOpen) {
+    SocketLink(SocketLimits limits, SocketOrders orders, Doorbell hub, Consumer<SocketLink> onOpen) {
         this.hub = hub;
-        this.timeDecimals = timeDecimals;
         this.orders = orders;
         this.limits = limits;
         this.onOpen = onOpen;
@@ -127,8 +119,8 @@ final class SocketLink implements FrameHandler {
                         (bytes, hello) -> session.sendFrame(text(bytes), Callback.from(this::onAnswered), false));
     }
 
-    private Frame text(byte[] json) {
-        return new Frame(OpCode.TEXT, ByteBuffer.wrap(timeDecimals.truncate(json)));
+    private static Frame text(byte[] json) {
+        return new Frame(OpCode.TEXT, ByteBuffer.wrap(json));
     }
 
     private void onAnswered() {
