@@ -150,7 +150,7 @@ backup:
   retention: ""
   # Makes the claim ReadWriteMany, so that gateways, feeds and the terminal read purged events from it. A claim's mode cannot change.
   shared: false
-  # The backup is merged from rules version 5 on. --merge begins sooner, and prevents a rollback to 0.3.0. --no-merge turns it off.
+  # The backup is merged. --no-merge turns that off.
   extraArgs: []
   storage: {size: 500Gi, className: ""}
   resources:

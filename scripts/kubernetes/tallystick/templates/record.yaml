@@ -22,7 +22,7 @@
       {{- include "tallystick.awaitKey" $wait | nindent 6 }}
       containers:
         {{- if $backup.enabled }}
-        {{- $args := list "backup" "create" "--follow" "--follow-restores" "--merge-after-upgrade" $members "--to=/data/backup" "--metrics=0.0.0.0:9100" "--open-network" }}
+        {{- $args := list "backup" "create" "--follow" "--follow-restores" "--merge" $members "--to=/data/backup" "--metrics=0.0.0.0:9100" "--open-network" }}
         {{- if $seal.enabled }}{{ $args = append $args "--seal=/seal/seal" }}{{ end }}
         {{- if gt (int $.Values.shards) 1 }}{{ $args = append $args (printf "--shard=%d" $shard) }}{{ end }}
         {{- if $backup.retention }}

@@ -11,7 +11,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Function;
 import org.tallystick.archive.backup.Manifest.Part;
-import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
@@ -247,21 +246,6 @@ public final class Backup implements NodeSource {
     @Override
     public Frames frames(Recording recording, long from, long limit) {
         return new BackupFrames(recording, from, Math.min(limit, recording.stopPosition()));
-    }
-
-    /** The version of the rules that the backup's last event states; 0 without events. */
-    int rulesVersion() {
-        if (newest.events().isEmpty()) {
-            return 0;
-        }
-        try (Frames last = frames(events, newest.events().lastFrame().position(), Long.MAX_VALUE)) {
-            if (!last.next()) {
-                return 0;
-            }
-            EventFrame frame = new EventFrame();
-            frame.wrap(last.buffer(), last.dataOffset(), last.dataLength());
-            return frame.header().rulesVersion();
-        }
     }
 
     /** Id of the consensus module's part of a snapshot, by its index from the oldest; the exchange's is the next. */

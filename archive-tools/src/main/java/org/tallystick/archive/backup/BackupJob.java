@@ -28,9 +28,6 @@ public final class BackupJob {
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long MERGE_RETRY_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** Every release that runs this version of the rules reads a merged backup. */
-    private static final int MERGED_SINCE_RULES = 5;
-
     private final BackupWriter writer;
     private final BackupSources sources;
     private final JobProgress progress;
@@ -38,7 +35,6 @@ public final class BackupJob {
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final AtomicLong mergeFailures = new AtomicLong();
     private boolean merges;
-    private boolean awaitsUpgrade;
     private long mergeFromNs = System.nanoTime();
     private Set<String> told = Set.of();
     private volatile Status status;
@@ -87,16 +83,6 @@ public final class BackupJob {
     /** Lets the job merge increments in the time between them. Call it before the job runs. */
     public void mergeIncrements() {
         merges = true;
-        awaitsUpgrade = false;
-    }
-
-    /**
-     * Lets the job merge increments once the backup holds an event of rules version 5 or newer, or is already merged. Until
-     * then the exchange can be rolled back to a release that rejects a merged backup. Call it before the job runs.
-     */
-    public void mergeIncrementsAfterUpgrade() {
-        merges = true;
-        awaitsUpgrade = true;
     }
 
     /** How often a merge met a damaged file or could not be written; for any thread. */
@@ -175,8 +161,7 @@ public final class BackupJob {
             return;
         }
         try {
-            awaitsUpgrade = awaitsUpgrade && mayRollBack(writer.backup());
-            boolean hasMore = !awaitsUpgrade;
+            boolean hasMore = true;
             while (hasMore && stopped.getCount() > 0) {
                 hasMore = writer.mergeStep() && System.nanoTime() - beganNs < budgetNs;
             }
@@ -186,10 +171,6 @@ public final class BackupJob {
             progress.onNotice(e.getMessage());
         }
         status = new Status(newest(), status.checkedAt, status.bytesRead, status.bytesWritten, status.failures);
-    }
-
-    private static boolean mayRollBack(Backup backup) {
-        return backup == null || backup.folder.newestMergedRun() == 0 && backup.rulesVersion() < MERGED_SINCE_RULES;
     }
 
     private Round round(boolean skipsIdle) throws IOException {

@@ -126,16 +126,15 @@ final class BackupCreateCommand extends TallyCommand {
 
     @Option(
             names = "--merge",
-            description = "Merge older increments between new ones, so that the number of files follows the data.")
+            description = "Merge older increments between new ones, so that the number of files follows the data."
+                    + " A venue and the Helm chart give this.")
     private boolean merges;
 
-    @Option(
-            names = "--merge-after-upgrade",
-            description = "Merge once the exchange has rules version 5 or newer, or the backup is already merged."
-                    + " A venue and the Helm chart give this.")
+    /** The same as {@code --merge}. The units of release 0.5.0 give it. */
+    @Option(names = "--merge-after-upgrade", hidden = true)
     private boolean mergesAfterUpgrade;
 
-    @Option(names = "--no-merge", description = "Overrides --merge and --merge-after-upgrade.")
+    @Option(names = "--no-merge", description = "Overrides --merge.")
     private boolean neverMerges;
 
     @Option(
@@ -192,10 +191,8 @@ final class BackupCreateCommand extends TallyCommand {
             }
             BackupJob job =
                     new BackupJob(writer, sources, progress, (backup, result) -> afterRun(backup, result, progress));
-            if (merges && !neverMerges) {
+            if ((merges || mergesAfterUpgrade) && !neverMerges) {
                 job.mergeIncrements();
-            } else if (mergesAfterUpgrade && !neverMerges) {
-                job.mergeIncrementsAfterUpgrade();
             }
             Runnable stop = () -> {
                 purges.stop();

@@ -350,7 +350,6 @@ public final class ClusterRestore {
                     "seal: restored to " + folder.resolve(SealFolder.NAME) + ". It continues under a new origin");
         }
         writeKeys();
-        StoredThreading.encode(settings);
         Attachments.addMissing(folder, Map.of(SettingFiles.CLUSTER, SettingsNote.bytes(settings)));
         addSaved(folder, SettingFiles.FEED);
         SettingsNote.writeClusterId(folder, plan.span.clusterId());

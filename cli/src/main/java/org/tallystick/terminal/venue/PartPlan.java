@@ -167,7 +167,7 @@ final class PartPlan {
                 "--follow",
                 "--to=" + venue.backup(shard),
                 "--follow-restores",
-                "--merge-after-upgrade",
+                "--merge",
                 "--settings=" + venue.folder(shard),
                 venue.members(shard).stream()
                         .map(Member::toString)

@@ -51,7 +51,6 @@ public final class SettingsNote {
                 values.put(key.text, value.replaceAll("\\s", ""));
             }
         });
-        StoredThreading.omitDefault(values);
     }
 
     /** The settings of the last start in a node's folder; empty if an earlier release or an embedded node ran there. */

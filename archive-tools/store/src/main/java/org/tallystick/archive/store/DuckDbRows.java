@@ -49,9 +49,9 @@ final class DuckDbRows implements DuckDBTableFunction<Void, Void, Void> {
         return function;
     }
 
-    /** The stored table has the first {@code width} columns of the rows. */
-    void insert(Connection connection, String table, TableRows batch, int width) throws SQLException {
+    void insert(Connection connection, String table, TableRows batch) throws SQLException {
         rows = batch;
+        int width = batch.table().columns().size();
         try {
             supplied = IntStream.range(0, width).filter(this::isSupplied).toArray();
             String values = IntStream.range(0, width).mapToObj(this::valueOf).collect(Collectors.joining(", "));

@@ -14,7 +14,6 @@ import java.util.Properties;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.agrona.IoUtil;
 import org.duckdb.DuckDBConnection;
@@ -49,10 +48,6 @@ final class DuckDbStore extends RowStore {
     /** A table of one row: how many rows the other tables had at which checkpoint. */
     private static final String ROW_COUNT = "export_row_count";
 
-    /** The views that read tables or columns which a store lacks while it is kept for a rollback. */
-    private static final Pattern LATER_VIEW =
-            Pattern.compile("VIEW (funding_report|current_debts|current_derivatives) AS");
-
     private final Path file;
     private final boolean isCache;
     private final int memoryMb;
@@ -84,8 +79,6 @@ final class DuckDbStore extends RowStore {
         this.file = file;
         this.isCache = isCache;
         this.memoryMb = memoryMb;
-        // The queries of a cache need all tables, and an older release rebuilds it.
-        migratesAtOnce = isCache;
         schema = MAIN;
         whole = this;
     }
@@ -310,15 +303,6 @@ final class DuckDbStore extends RowStore {
         }
     }
 
-    @Override
-    void migrateAtUpgrade() throws SQLException {
-        run("SET checkpoint_threshold = '0KB'");
-        // No view is made before the tables are migrated, and all are made afterwards.
-        hasNewInstruments = false;
-        whole.scales = null;
-        super.migrateAtUpgrade();
-    }
-
     /** Fits the types of the views to the present rows; in a transaction without rows, for the reason of {@link #create}. */
     private void makeViews() throws SQLException {
         if (!areViewsDue || isCache) {
@@ -334,12 +318,9 @@ final class DuckDbStore extends RowStore {
         if (!schemas.isEmpty() && !needed.equals(scales)) {
             run("BEGIN TRANSACTION");
             for (String each : schemas) {
-                boolean isOlder = hasOlderTables(List.of(each));
                 run("USE " + CATALOG + "." + each);
                 for (String definition : dialect().views()) {
-                    if (!isOlder || !LATER_VIEW.matcher(definition).find()) {
-                        run(needed.fill(hasShards ? UnionViews.inSchema(definition, each) : definition));
-                    }
+                    run(needed.fill(hasShards ? UnionViews.inSchema(definition, each) : definition));
                 }
             }
             run("USE " + CATALOG + "." + MAIN);
@@ -458,8 +439,7 @@ final class DuckDbStore extends RowStore {
         rowCount += rows.count();
         hasNewInstruments |= rows.table() == ExportTable.INSTRUMENTS || rows.table() == ExportTable.ASSETS;
         String table = CATALOG + "." + schema + "." + rows.table().tableName();
-        whole.batchRows.insert(
-                connection, table, rows, storedColumns(rows.table()).size());
+        whole.batchRows.insert(connection, table, rows);
     }
 
     /** While a second thread works, the driver spins. On a busy machine that costs more than the work itself. */

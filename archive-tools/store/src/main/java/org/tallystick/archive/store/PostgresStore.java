@@ -49,9 +49,6 @@ final class PostgresStore extends RowStore {
 
     private final PostgresAddress address;
 
-    /** The store of all shards; null unless this store is a shard. */
-    private final PostgresStore whole;
-
     private final CopyRows rows = new CopyRows();
 
     /** Marks the session that has the lock. */
@@ -62,13 +59,8 @@ final class PostgresStore extends RowStore {
     private Connection connection;
 
     PostgresStore(PostgresAddress address) {
-        this(address, null);
-    }
-
-    private PostgresStore(PostgresAddress address, PostgresStore whole) {
         super(address.toString(), Dialect.POSTGRES);
         this.address = address;
-        this.whole = whole;
     }
 
     @Override
@@ -108,27 +100,12 @@ final class PostgresStore extends RowStore {
     }
 
     /**
-     * Replacing a view waits for all who read it, so an equal one stays. Replacing a function waits for no reader. A store that
-     * is kept for a rollback keeps its views, because the older release could not remove their new columns.
+     * Replacing a view waits for all who read it, so an equal one stays. Replacing a function waits for no reader.
      */
     @Override
     void opened(ExportCheckpoint at) throws SQLException {
         identifyRows();
-        define(version() < ExportTable.VERSION ? List.of() : dialect().views());
-    }
-
-    /** Shards migrate in turn, under the lock of the whole store. The last one replaces the merged views. */
-    @Override
-    void migrateAtUpgrade() throws SQLException {
-        if (whole == null) {
-            super.migrateAtUpgrade();
-            return;
-        }
-        synchronized (whole) {
-            whole.connectAndLock();
-            super.migrateAtUpgrade();
-            whole.unite(whole.shards());
-        }
+        define(dialect().views());
     }
 
     @Override
@@ -137,7 +114,7 @@ final class PostgresStore extends RowStore {
         if (schema.getBytes(StandardCharsets.UTF_8).length > LONGEST_NAME) {
             throw new ExportException(name() + ": PostgreSQL would cut the name " + schema + "; name a shorter schema");
         }
-        return new PostgresStore(address.withSchema(schema), this).expect(number);
+        return new PostgresStore(address.withSchema(schema)).expect(number);
     }
 
     @Override
@@ -255,7 +232,7 @@ final class PostgresStore extends RowStore {
 
     @Override
     void append(TableRows added) throws SQLException {
-        rows.copy(connection.unwrap(PGConnection.class).getCopyAPI(), added, storedColumns(added.table()));
+        rows.copy(connection.unwrap(PGConnection.class).getCopyAPI(), added);
     }
 
     @Override
@@ -267,9 +244,6 @@ final class PostgresStore extends RowStore {
     void complete() throws SQLException {
         run("SET maintenance_work_mem TO '256MB'");
         for (ExportTable table : ExportTable.values()) {
-            if (table.since() > version()) {
-                continue;
-            }
             for (String definition : StoreTables.indexes(table)) {
                 // Even with IF NOT EXISTS, the statement locks the table first.
                 Matcher index = INDEX.matcher(definition);
@@ -300,7 +274,8 @@ final class PostgresStore extends RowStore {
         /** Has room for a row behind a full chunk. */
         private final ByteBuffer buffer = ByteBuffer.allocate(2 * CHUNK_BYTES);
 
-        void copy(CopyManager manager, TableRows rows, List<Column> columns) throws SQLException {
+        void copy(CopyManager manager, TableRows rows) throws SQLException {
+            List<Column> columns = rows.table().columns();
             List<String> names = new ArrayList<>();
             List<byte[][]> words = new ArrayList<>();
             for (Column column : columns) {

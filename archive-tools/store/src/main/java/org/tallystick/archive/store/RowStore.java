@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
@@ -34,17 +33,8 @@ public abstract class RowStore implements RowSink, AutoCloseable {
     private static final String DUCKDB = "duckdb:";
     private static final int ANY_SHARD = -1;
 
-    /** The version of the tables of release 0.3.0, which rejects newer tables. */
-    private static final int ROLLBACK_VERSION = 10;
-
-    /** The newest rules that release 0.3.0 runs. Their events all fit into its tables. */
-    private static final int ROLLBACK_RULES = 4;
-
     /** Whether it is the own schema of a {@link ShardedStore}. */
     boolean hasShards;
-
-    /** Whether {@link #open} migrates even tables that a rollback needs. */
-    boolean migratesAtOnce;
 
     private final String name;
     private final Dialect dialect;
@@ -211,9 +201,7 @@ public abstract class RowStore implements RowSink, AutoCloseable {
             if (missing != null) {
                 throw new ExportException(name + " is incomplete: " + missing + ". Export into a new store");
             }
-            if (!migratesAtOnce && mayRollBack("")) {
-                notice("keeps its tables of version " + version + " until 'tally cluster upgrade', for a rollback");
-            } else if (version < ExportTable.VERSION) {
+            if (version < ExportTable.VERSION) {
                 migrate();
             }
             if (options.hasBooks()) {
@@ -224,31 +212,9 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         return found[0];
     }
 
-    /** Whether release 0.3.0 can still continue the tables whose names have this prefix, which is empty or a schema and a dot. */
-    final boolean mayRollBack(String prefix) throws SQLException {
-        if (storedVersion(prefix) != ROLLBACK_VERSION) {
-            return false;
-        }
-        long rules = number("SELECT coalesce(max(rules_version), 0) FROM " + prefix + "controls");
-        return rules > 0 && rules <= ROLLBACK_RULES;
-    }
-
-    private long storedVersion(String prefix) throws SQLException {
-        return number("SELECT schema_version FROM " + prefix + StoreTables.CHECKPOINT);
-    }
-
-    /** Whether the tables in any of these schemas are not yet migrated. */
-    final boolean hasOlderTables(List<String> schemas) throws SQLException {
-        for (String schema : schemas) {
-            if (storedVersion(schema + ".") < ExportTable.VERSION) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    final int version() {
-        return version;
+    /** Whether the tables in a schema are not yet migrated. */
+    final boolean hasOlderTables(String schema) throws SQLException {
+        return number("SELECT schema_version FROM " + schema + "." + StoreTables.CHECKPOINT) < ExportTable.VERSION;
     }
 
     /** The tables that exports fill and that its version has. */
@@ -304,18 +270,6 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         run("UPDATE " + StoreTables.CHECKPOINT + " SET schema_version = " + ExportTable.VERSION);
         commit();
         version = ExportTable.VERSION;
-    }
-
-    /** Migrates the tables and views of an open store, between two batches. */
-    void migrateAtUpgrade() throws SQLException {
-        migrate();
-        opened(readCheckpoint());
-    }
-
-    /** The columns that a table has in this store. */
-    final List<Column> storedColumns(ExportTable table) throws SQLException {
-        return table.columns()
-                .subList(0, table.columns().size() - laterColumns(table).size());
     }
 
     /** The columns that a table lacks because it is of an older version. */
@@ -440,10 +394,6 @@ public abstract class RowStore implements RowSink, AutoCloseable {
     public void write(RowBatch batch) {
         checkShard(batch.rows(ExportTable.CONTROLS));
         working(() -> {
-            if (version < ExportTable.VERSION && endsRollback(batch.rows(ExportTable.CONTROLS))) {
-                migrateAtUpgrade();
-                complete();
-            }
             begin();
             for (ExportTable table : options.tables()) {
                 if (batch.rows(table).count() > 0) {
@@ -456,11 +406,6 @@ public abstract class RowStore implements RowSink, AutoCloseable {
             update(batch.checkpoint());
             commit();
         });
-    }
-
-    private static boolean endsRollback(TableRows controls) {
-        int column = controlsColumn("rules_version");
-        return IntStream.range(0, controls.count()).anyMatch(row -> controls.number(row, column) > ROLLBACK_RULES);
     }
 
     private static int controlsColumn(String name) {

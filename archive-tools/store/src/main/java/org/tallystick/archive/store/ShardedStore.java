@@ -33,22 +33,16 @@ public final class ShardedStore implements AutoCloseable {
         whole.tell(notices).working(() -> {
             whole.prepare(options);
             SortedSet<Integer> all = new TreeSet<>(whole.shards());
-            // The views need the same columns in all shards, and a new shard has the newest.
-            boolean addsShard = !all.containsAll(shards);
+            // The views need the same columns in all shards.
             for (int other : all) {
-                String schema = whole.schemaOf(other);
-                if (!shards.contains(other)
-                        && whole.hasOlderTables(List.of(schema))
-                        && (addsShard || !whole.mayRollBack(schema + "."))) {
+                if (!shards.contains(other) && whole.hasOlderTables(whole.schemaOf(other))) {
                     try (RowStore older = whole.shard(other)) {
-                        older.migratesAtOnce = true;
                         older.tell(notices).open(options);
                     }
                 }
             }
             for (int number : shards) {
                 RowStore shard = whole.shard(number).tell(notices);
-                shard.migratesAtOnce = addsShard;
                 opened.add(shard);
                 shard.openEarly(options);
                 stores.put(number, shard);

@@ -25,12 +25,9 @@ final class UnionViews {
 
     private UnionViews() {}
 
-    /** The views of the shards exist already. While a shard is kept for a rollback, the merged views stay as they are. */
+    /** The views of the shards exist already.  */
     static List<String> of(RowStore whole, List<Integer> shards) throws SQLException {
         List<String> definitions = new ArrayList<>();
-        if (whole.hasOlderTables(shards.stream().map(whole::schemaOf).toList())) {
-            return definitions;
-        }
         for (String name : relations(whole.dialect())) {
             String columns = columns(whole, whole.schemaOf(shards.get(0)) + "." + name);
             definitions.add("CREATE OR REPLACE VIEW " + name + " AS " + union(whole, shards, columns, name));

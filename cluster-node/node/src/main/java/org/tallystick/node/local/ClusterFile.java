@@ -209,7 +209,6 @@ record ClusterFile(
         node.setProperty(NodeSettings.Key.MEMBERS.text, String.join(",", members));
         node.setProperty(NodeSettings.Key.DURABILITY.text, text(durability));
         node.setProperty(NodeSettings.Key.THREADING.text, text(threading));
-        StoredThreading.omitDefault(node);
         settings.forEach(node::setProperty);
         // All nodes share the settings, and each needs a port of its own.
         Matcher offset = PORT_OFFSET.matcher(node.getProperty(NodeSettings.Key.METRICS.text, ""));
@@ -314,7 +313,6 @@ record ClusterFile(
         to.setProperty("basePort", Integer.toString(basePort));
         to.setProperty("durability", text(durability));
         to.setProperty("threading", text(threading));
-        StoredThreading.encode(to);
         to.setProperty("heap", heap);
         if (ownNode != null) {
             to.setProperty(LocalCluster.OWN_NODE, ownNode.toString());

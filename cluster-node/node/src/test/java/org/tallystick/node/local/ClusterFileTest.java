@@ -2,7 +2,6 @@ package org.tallystick.node.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -40,13 +39,14 @@ final class ClusterFileTest {
     }
 
     @Test
-    void shouldStoreAutoInWordsThatEarlierReleasesKnow() throws IOException {
+    void shouldReadAutoAsEarlierReleasesStoredIt() throws IOException {
         ClusterFile.first(config().build()).write(folder);
-        ClusterFile file = ClusterFile.read(folder);
+        Path stored = folder.resolve("cluster.properties");
+        assertTrue(Files.readAllLines(stored).contains("threading=auto"));
+        Files.writeString(
+                stored, Files.readString(stored).replace("threading=auto", "threading=quiet\nautoThreading=true"));
 
-        assertEquals(Threading.AUTO, file.threading());
-        assertTrue(Files.readAllLines(folder.resolve("cluster.properties")).contains("threading=quiet"));
-        assertNull(file.node(0, folder).getProperty("threading"));
+        assertEquals(Threading.AUTO, ClusterFile.read(folder).threading());
         assertEquals(List.of(), ClusterFile.warnings(folder));
     }
 
