@@ -45,6 +45,7 @@ import picocli.CommandLine.Command;
         })
 final class ClusterUpgradeCommand extends OperatorCall {
     private static final int VERSION = MessageLimits.MAX_RULES_VERSION;
+    private static final int FIRST_WITH_MONEY = 3;
     private static final String OPEN_POSITIONS = """
             Open positions in derivatives were settled at their marks. Accounts without
             cover lost orders or were liquidated, and any position of the liquidation account was traded
@@ -90,7 +91,7 @@ final class ClusterUpgradeCommand extends OperatorCall {
     }
 
     private static boolean hasOldTerms(int version) {
-        return version >= TerminalSession.CLEARING_RULES && !new Rules(version).has(Rules.Feature.FAIR_CLEARING);
+        return version >= FIRST_WITH_MONEY && !new Rules(version).has(Rules.Feature.FAIR_CLEARING);
     }
 
     private int tell() {
@@ -101,7 +102,7 @@ final class ClusterUpgradeCommand extends OperatorCall {
                 "the exchange follows version %d of the rules %s",
                 VERSION, answer == RejectReason.NONE ? "from now on" : "already");
         if (answer == RejectReason.NONE
-                && (before == null || before.market().rulesVersion() == TerminalSession.CLEARING_RULES)) {
+                && (before == null || before.market().rulesVersion() == FIRST_WITH_MONEY)) {
             say(
                     OPEN_POSITIONS,
                     before == null ? "" : " --from-seq " + (before.market().lastSeq() + 1));

@@ -18,6 +18,7 @@ import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.clearing.LedgerListing;
 import org.tallystick.client.market.MarketFeed;
+import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.client.trading.NameDirectory.Account;
 import org.tallystick.client.trading.NameDirectory.Participant;
@@ -79,7 +80,23 @@ public final class DeskDirectory {
                 names.instruments().get(id), used.getOrDefault(id, Tradable.named(id, "instrument:" + id)));
     }
 
-    /** By symbol; none under older rules. */
+    static Tradable tradable(ReplicaBook book) {
+        return new Tradable(
+                book.instrumentId(),
+                book.symbol(),
+                book.description(),
+                book.kind(),
+                book.priceDecimals(),
+                book.qtyDecimals(),
+                book.tickSize(),
+                book.lotSize(),
+                book.minQty(),
+                book.maxQty(),
+                book.phase(),
+                book.lastPrice());
+    }
+
+    /** By symbol. */
     public List<Asset> assets() {
         return read(ListKind.ASSETS).assets().all().stream()
                 .sorted(Comparator.comparing(Asset::symbol))
@@ -92,10 +109,8 @@ public final class DeskDirectory {
 
     /** The instruments whose trades move money, by id, with their present marks. */
     public Map<Integer, ClearedInstrument> cleared() {
-        if (desk.hasClearing()) {
-            cleared.clear();
-            desk.ledger(LedgerListing::ofDefinitions).instruments().forEach(each -> cleared.put(each.id(), each));
-        }
+        cleared.clear();
+        desk.ledger(LedgerListing::ofDefinitions).instruments().forEach(each -> cleared.put(each.id(), each));
         return Map.copyOf(cleared);
     }
 
@@ -120,7 +135,7 @@ public final class DeskDirectory {
     public void learn(MarketFeed feed, int instrumentId) {
         if (feed.names().instrument(instrumentId) != Name.UNKNOWN
                 && !feed.names().isAsset(instrumentId)) {
-            names.instruments().put(ListsFromEvents.instrument(feed.market().book(instrumentId)));
+            names.instruments().put(tradable(feed.market().book(instrumentId)));
             cleared.compute(instrumentId, (id, old) -> feed.ledger().instrument(id));
         }
     }

@@ -53,6 +53,6 @@ public final class PublicDesk {
     }
 
     public static Tradable instrument(ReplicaBook book) {
-        return ListsFromEvents.instrument(book);
+        return DeskDirectory.tradable(book);
     }
 }

@@ -11,7 +11,6 @@ import org.tallystick.codecs.types.RejectReason;
 /** What the terminal knows of a request, to fill the sentences that {@code tally log explain} has for its reasons. */
 public final class ReasonFacts {
     private final Map<String, String> facts = new HashMap<>();
-    private int neededRules = 2;
 
     /** A fact by its name in the table of {@link Reasons}; null says nothing. */
     public ReasonFacts with(String name, Object value) {
@@ -26,12 +25,6 @@ public final class ReasonFacts {
         return this;
     }
 
-    /** States the version of the rules that brought the request. */
-    public ReasonFacts needsRules(int version) {
-        neededRules = version;
-        return this;
-    }
-
     public ReasonFacts of(Tradable instrument) {
 
         return with("instrument.tickSize", instrument.priceText(instrument.tickSize()))
@@ -42,12 +35,12 @@ public final class ReasonFacts {
 
     /** Why an event of this name happens for this reason. */
     public String sentence(String event, Enum<?> reason) {
-        boolean isNewer = reason == RejectReason.UNSUPPORTED || reason == RejectReason.BAD_ENUM;
-        if (reason == RejectReason.UNSUPPORTED_RULES || isNewer && "1".equals(facts.get("genesis.rulesVersion"))) {
-            return "The exchange follows version " + facts.getOrDefault("genesis.rulesVersion", "1")
-                    + " of the rules, and this needs version " + neededRules + ". See 'tally cluster upgrade --help'.";
-        }
         String version = facts.get("genesis.rulesVersion");
+        // The terminal sends only values of its own schema, so one that the exchange does not know is of newer rules.
+        if (reason == RejectReason.UNSUPPORTED_RULES || reason == RejectReason.BAD_ENUM) {
+            return "The exchange follows " + (version == null ? "an old version" : "version " + version)
+                    + " of the rules, and this needs a newer one. An operator upgrades them with 'tally cluster upgrade'.";
+        }
         Rules rules = version == null ? Rules.NEWEST : new Rules(Integer.parseInt(version));
         return Reasons.of(event, reason.name(), rules).text(facts::get);
     }

@@ -198,7 +198,7 @@ public final class ReportFormatter {
         if (report.rejectReason() == RejectReason.UNSUPPORTED && report.flags().onMark()) {
             return "On-mark is for stop and stop-limit orders in futures and perpetuals.";
         }
-        if (report.rejectReason() == RejectReason.UNSUPPORTED && report.flags().reduceOnly() && desk.hasClearing()) {
+        if (report.rejectReason() == RejectReason.UNSUPPORTED && report.flags().reduceOnly()) {
             return "Reduce-only is for futures and perpetuals"
                     + (desk.hasSolvency()
                             ? "."

@@ -35,6 +35,7 @@ import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.order.Listing;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.MessageLimits;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ShardTransferReportDecoder;
 import org.tallystick.codecs.types.ClockMode;
@@ -49,18 +50,6 @@ import org.tallystick.terminal.console.Progress;
  * commands use a few sessions again and again. Its orders stay when it closes.
  */
 public final class TerminalSession implements AutoCloseable {
-    /** The version of the rules that brought money. */
-    public static final int CLEARING_RULES = 3;
-
-    /** The version that brought partial liquidation, the price guard and resting reduce-only orders. */
-    public static final int SOLVENCY_RULES = 4;
-
-    /** The version of the rules that brought market maker protection. */
-    public static final int MAKER_RULES = 5;
-
-    /** The version that brought refunds, funding periods, debts and a basis. */
-    public static final int FAIR_CLEARING_RULES = 5;
-
     /** Fewer are read before a line of progress could be. */
     static final long MANY_EVENTS = 100_000;
 
@@ -87,9 +76,6 @@ public final class TerminalSession implements AutoCloseable {
     private long eventSeq;
     private long seqBeforeRequest;
     private long timeNs;
-
-    /** Null unless the exchange follows version 1 of the rules. */
-    private ListsFromEvents oldLists;
 
     TerminalSession(Desks desks, ConnectionOptions options) {
         this(desks, open(options), null);
@@ -161,22 +147,11 @@ public final class TerminalSession implements AutoCloseable {
 
     /** Asks a question that changes nothing. Reports come in order, so all of the requests before it are here then. */
     public void catchUp() {
-        if (oldLists == null) {
-            RequestOutcome answer = ask(session.listing()::requestPage);
-            if (answer.reason() != RejectReason.UNSUPPORTED_RULES) {
-                new ReasonFacts().check(answer, "CommandRejected", "The exchange did not return the list.");
-                learn(answer.first(ListEndDecoder::new));
-                return;
-            }
-            oldLists = new ListsFromEvents(participant, bounds);
-            session.transactTimeNs(0);
-        }
-        long logPosition = ask(() -> session.indicative(1)).logPosition();
-        try (MarketFeed feed = oldLists.feed.connect(exchange.eventStreamConfig())) {
-            read(feed, () -> feed.logPosition() >= logPosition);
-            eventSeq = feed.seq();
-            timeNs = feed.timeNs();
-        }
+        RequestOutcome answer = ask(session.listing()::requestPage);
+        // Version 1 of the rules has no lists.
+        bounds.check(answer, "CommandRejected", "The exchange did not return the list.");
+        learn(answer.first(ListEndDecoder::new));
+        requireRules(Rules.Feature.CONTROLS);
     }
 
     private void learn(ListEndDecoder end) {
@@ -215,11 +190,7 @@ public final class TerminalSession implements AutoCloseable {
 
     void read(NameDirectory names, ListKind... kinds) {
         names.genesis(rulesVersion, maxInstruments, maxAccounts);
-        if (oldLists == null) {
-            check(names.read(lists(), kinds));
-        } else {
-            oldLists.copyTo(names);
-        }
+        check(names.read(lists(), kinds));
     }
 
     /** All entries of a list. */
@@ -229,9 +200,7 @@ public final class TerminalSession implements AutoCloseable {
 
     /** The wanted entries of a list. */
     public <D extends MessageDecoderFlyweight> List<D> list(ListKind kind, Supplier<D> entry, Predicate<D> isWanted) {
-        return oldLists == null
-                ? list(session.listing().begin(kind), entry, isWanted, Integer.MAX_VALUE)
-                : oldLists.<D>entries(kind).stream().filter(isWanted).toList();
+        return list(session.listing().begin(kind), entry, isWanted, Integer.MAX_VALUE);
     }
 
     /** The same as values, as with {@code Limit::of}. */
@@ -254,7 +223,7 @@ public final class TerminalSession implements AutoCloseable {
         return entries;
     }
 
-    /** Walks through lists of money. Under older rules they are empty. */
+    /** Walks through lists of money.  */
     public ListedLedger ledger(Function<ExchangeCommands, LedgerListing> lists) {
         AtomicLong pages = new AtomicLong();
         CompletableFuture<ListedLedger> ledger = lists.apply(session).submit(question -> {
@@ -395,7 +364,7 @@ public final class TerminalSession implements AutoCloseable {
     }
 
     boolean isUsable() {
-        return !isClosed && session.isEstablished() && (oldLists == null || !oldLists.isOutdated());
+        return !isClosed && session.isEstablished();
     }
 
     /** Whether the connection has ended because its key was revoked. */
@@ -422,17 +391,12 @@ public final class TerminalSession implements AutoCloseable {
                 .with("participant.roles", String.join(", ", directory.self().roleNames()));
     }
 
-    /** Whether the exchange's rules know money. */
-    public boolean hasClearing() {
-        return rulesVersion >= CLEARING_RULES;
-    }
-
     public boolean hasSolvency() {
-        return rulesVersion >= SOLVENCY_RULES;
+        return new Rules(rulesVersion).has(Rules.Feature.SOLVENCY);
     }
 
     public boolean hasFairClearing() {
-        return rulesVersion >= FAIR_CLEARING_RULES;
+        return new Rules(rulesVersion).has(Rules.Feature.FAIR_CLEARING);
     }
 
     /** The version of the rules that the exchange follows. */
@@ -440,15 +404,14 @@ public final class TerminalSession implements AutoCloseable {
         return rulesVersion;
     }
 
-    /** Ends the command if the exchange follows older rules than these. */
-    public void requireRules(int version) {
-        if (rulesVersion < version) {
+    /**
+     * Ends the command if the exchange's rules lack a feature. Only a command of several requests needs this, so that it does
+     * not stop halfway: the exchange itself rejects a request that its rules lack.
+     */
+    public void requireRules(Rules.Feature feature) {
+        if (!new Rules(rulesVersion).has(feature)) {
             throw new CommandFailure(
-                    RejectReason.UNSUPPORTED_RULES,
-                    new ReasonFacts()
-                            .with(bounds)
-                            .needsRules(version)
-                            .sentence("CommandRejected", RejectReason.UNSUPPORTED_RULES));
+                    RejectReason.UNSUPPORTED_RULES, bounds.sentence("CommandRejected", RejectReason.UNSUPPORTED_RULES));
         }
     }
 

@@ -36,7 +36,6 @@ final class KeyRegistryCommands {
     private static final String FINGERPRINT = "\\p{XDigit}{16}";
 
     private static final String VIEW_OPENS = "the orders, stops, reserves, alerts and money of all participants";
-    private static final int READ_RULES = 3;
 
     private KeyRegistryCommands() {}
 
@@ -93,7 +92,6 @@ final class KeyRegistryCommands {
                 case DUPLICATE_ID -> "it is registered with another participant, client or roles; make a new key";
                 case TOO_MANY_KEYS -> "this client has two live keys; revoke one, or name another --client";
                 case LAST_ADMIN_KEY -> "no admin would be left; first register another admin key for an operator";
-                case UNSUPPORTED_RULES -> "keys need version 2 of the rules: 'tally cluster upgrade'";
                 default -> "the exchange rejected it";
             };
             throw new CommandFailure(answer.reason(), otherwise + ": " + why + " (" + answer.reason() + ")");
@@ -206,9 +204,6 @@ final class KeyRegistryCommands {
         }
 
         private int register(VerifyingKey publicKey, String owner, String defaultClient, Set<KeyRole> granted) {
-            if (granted.contains(KeyRole.READ)) {
-                desk().requireRules(READ_RULES);
-            }
             String holder = Objects.requireNonNullElse(client, defaultClient);
             KeyRow row = new KeyRow(publicKey, directory().participant(owner).name(), holder, granted, "live");
             request(

@@ -9,7 +9,6 @@ import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.terminal.desk.AboutAccounts;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
-import org.tallystick.terminal.desk.TerminalSession;
 import picocli.CommandLine.Command;
 
 /** {@code tally account balances}. */
@@ -37,7 +36,6 @@ public final class BalancesCommand extends AboutAccounts {
         List<List<Object>> lines = new ArrayList<>();
         boolean hasDebt = false;
         if (!accounts.isEmpty()) {
-            desk().requireRules(TerminalSession.CLEARING_RULES);
             LedgerView ledger = ledger(accounts);
             for (NameDirectory.Account account : accounts) {
                 for (Balance it : ledger.balances(account.id())) {

@@ -26,7 +26,6 @@ import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
-import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.reference.SafeguardsView;
 import picocli.CommandLine.Command;
 
@@ -49,7 +48,6 @@ final class BooksCommand extends DeskCommand {
 
     @Override
     protected int run() {
-        desk().requireRules(TerminalSession.CLEARING_RULES);
         if (READERS.stream().noneMatch(directory().self()::has)) {
             throw new CommandFailure(
                     RejectReason.NOT_AUTHORIZED,

@@ -33,7 +33,6 @@ import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.ShardSearch;
-import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import org.tallystick.terminal.reference.OperatorRequest;
 import picocli.CommandLine.Command;
@@ -185,7 +184,6 @@ final class FeedCommand extends DeskCommand {
         if (path != null && (!Files.isReadable(path) || Files.isDirectory(path))) {
             throw new IOException(file + ": no file that can be read");
         }
-        desk().requireRules(TerminalSession.CLEARING_RULES);
         if (symbol != null) {
             instrument(symbol);
         }

@@ -5,7 +5,6 @@ import java.util.List;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.entry.ListedFreezeDecoder;
-import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
@@ -25,7 +24,6 @@ final class FreezesCommand extends DeskCommand {
 
     @Override
     protected int run() {
-        desk().requireRules(DataDictionary.operatorCommand("FreezeRequest").rules());
         NameDirectory names = directory().read(ListKind.PARTICIPANTS);
         List<JsonFields> rows = new ArrayList<>();
         TextTable table = new TextTable("participant", "account");

@@ -14,7 +14,6 @@ import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
-import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.reference.OperatorRequest;
 import org.tallystick.terminal.reference.SafeguardCommands;
 import org.tallystick.terminal.reference.SettlementCommands;
@@ -105,7 +104,6 @@ public final class MoneyCommand extends CommandGroup {
         }
 
         private ShardRules.Defined addOnShard() {
-            desk().requireRules(TerminalSession.CLEARING_RULES);
             Definition wanted = Definition.asset(symbol, decimals, id == null ? 0 : Integer.parseInt(id));
             return directory()
                     .add(shardRules(), wanted, number -> desk().session().defineAsset(number, symbol, decimals));

@@ -15,7 +15,6 @@ import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
-import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.reference.OperatorRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -80,7 +79,6 @@ final class SendCommand extends DeskCommand {
             return send(request, null);
         }
         ShardFile.Entry receiver = checked("--to-shard: ", () -> file.entry(toShard));
-        desk().requireRules(TerminalSession.CLEARING_RULES);
         if (!isRunning(receiver)) {
             return isNotWaiting ? send(request, null) : notSent("Shard " + toShard + " does not run.");
         }

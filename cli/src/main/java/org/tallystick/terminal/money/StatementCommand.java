@@ -47,7 +47,6 @@ import org.tallystick.terminal.desk.LiquidationNotice;
 import org.tallystick.terminal.desk.OwnPast;
 import org.tallystick.terminal.desk.PastEvents;
 import org.tallystick.terminal.desk.ShardScope;
-import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import org.tallystick.terminal.log.PurgedEventsOption;
 import picocli.CommandLine.Command;
@@ -171,7 +170,6 @@ public final class StatementCommand extends AboutAccounts {
         lacksClosings = false;
         clearRows();
         accounts().forEach(account -> accounts.put(account.id(), account));
-        desk().requireRules(TerminalSession.CLEARING_RULES);
         select(kinds);
         events = desk().pastEvents().with(backup.verified(connection().folder(), desk().exchange(), this::warn));
         csvRows = row -> out().println(csv(row));

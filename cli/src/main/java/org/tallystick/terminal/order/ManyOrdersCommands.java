@@ -13,14 +13,12 @@ import java.util.stream.Stream;
 import org.tallystick.admin.ShardResults;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.client.ExchangeCommands;
-import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.order.MassCancelBuilder;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.MassCancelReportDecoder;
-import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
 import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
@@ -105,8 +103,6 @@ final class ManyOrdersCommands {
                 "  tally order mass-cancel ABC --participant ALICE --session quotes"
             })
     static final class CancelAll extends Selecting {
-        private static final int RULES = 3;
-
         @Option(
                 names = "--participant",
                 paramLabel = "PARTICIPANT",
@@ -172,10 +168,6 @@ final class ManyOrdersCommands {
             check(
                     !isForAll || !namesOwner && accountName() == null,
                     "--all-participants cannot be combined with --participant, --account, --session or --cl-ord-ids");
-            if (desk().rulesVersion() < RULES && !namesOwner && !isForAll && orderIds.isEmpty()) {
-                return cancelByAccount();
-            }
-            desk().requireRules(RULES);
             RequestOutcome answer = desk().request(conditions()::send, () -> "order open");
             desk().facts().check(answer, "MassCancelRequest", "No order was cancelled.");
             MassCancelNotice counts = new MassCancelNotice(answer.first(MassCancelReportDecoder::new));
@@ -219,31 +211,6 @@ final class ManyOrdersCommands {
                         .toArray());
             }
             return request;
-        }
-
-        /** Older rules have a message for one account, whose count leaves out linked orders. */
-        private int cancelByAccount() {
-            Side side = side();
-            int instrumentId = instrumentId();
-            int count = 0;
-            RequestOutcome refused = null;
-            ExchangeSession session = desk().session();
-            for (int accountId : accountIds()) {
-                RequestOutcome answer = desk().request(
-                                () -> session.massCancel(accountId, session.nextClientSeq(), instrumentId, side),
-                                () -> "order open");
-                if (answer.status() == RequestOutcome.Status.REFUSED) {
-                    refused = answer;
-                } else {
-                    count += Math.toIntExact(
-                            answer.first(OrderMassCancelReportDecoder::new).totalAffectedOrders());
-                }
-            }
-            String text = Wording.count(count, "order") + " cancelled";
-            if (refused != null) {
-                desk().facts().check(refused, "MassCancelRejected", text + ", but others may be left.");
-            }
-            return isJson() ? print(new JsonFields().put("cancelled", count)) : print(text);
         }
     }
 

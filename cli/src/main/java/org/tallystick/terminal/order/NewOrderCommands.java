@@ -29,7 +29,6 @@ import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.ShardScope;
-import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -82,13 +81,6 @@ final class NewOrderCommands {
 
         final int enter(OrderPhrase phrase) {
             Tradable instrument = directory().instrument(phrase.symbol());
-            if (phrase.needsMakerRules()) {
-                desk().requireRules(TerminalSession.MAKER_RULES);
-            } else if (phrase.needsSolvency()) {
-                desk().requireRules(TerminalSession.SOLVENCY_RULES);
-            } else if (phrase.isReduceOnly()) {
-                desk().requireRules(TerminalSession.CLEARING_RULES);
-            }
             OrderBuilder order = phrase.writeTo(desk().session().order(instrument.id()), instrument, desk().timeNs());
             NameDirectory.Account account = account();
             check(
@@ -103,7 +95,7 @@ final class NewOrderCommands {
             if (reports.stream().anyMatch(report -> report.execType() == ExecType.REJECTED)) {
                 return reject(OrderStory.of(desk(), reports, Set.of()), instrument, phrase);
             }
-            desk().facts().needsRules(phrase.rules()).check(answer, "CommandRejected", "The order was rejected.");
+            desk().facts().check(answer, "CommandRejected", "The order was rejected.");
             Predicate<ExecutionReportDecoder> isNew = report -> report.accountId() == account.id()
                     && IntStream.range(0, phrase.orders()).anyMatch(leg -> order.clOrdId(leg) == report.clOrdId());
             if (reports.isEmpty()) {

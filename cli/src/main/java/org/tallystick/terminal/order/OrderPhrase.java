@@ -111,11 +111,6 @@ final class OrderPhrase {
         return has(TAKE_PROFIT) || hasStopLeg();
     }
 
-    /** Whether it has a term that version 4 of the rules brought. */
-    boolean needsSolvency() {
-        return has(REDUCE_ONLY_LEGS) || has(ON_MARK) || second != null && second.terms.containsKey(ON_MARK);
-    }
-
     /** Makes both orders of a pair reduce-only. */
     OrderPhrase allReduceOnly() {
         Stream.of(first, second).filter(Objects::nonNull).forEach(leg -> leg.terms.put(REDUCE_ONLY, ""));
@@ -158,12 +153,6 @@ final class OrderPhrase {
         return among(first, TRIGGERS).stream().map(first.terms::get).findFirst().orElse(null);
     }
 
-    boolean needsMakerRules() {
-        return Stream.of(first, second)
-                .filter(Objects::nonNull)
-                .anyMatch(leg -> !among(leg, List.of(MMP, KEEP)).isEmpty());
-    }
-
     boolean isReduceOnly() {
         return has(REDUCE_ONLY);
     }
@@ -196,16 +185,6 @@ final class OrderPhrase {
     /** How many orders it makes. */
     int orders() {
         return 1 + (second == null ? 0 : 1) + (has(TAKE_PROFIT) ? 1 : 0) + (hasStopLeg() ? 1 : 0);
-    }
-
-    /** The version of the rules that it needs; at least 2, which brought most terms. */
-    int rules() {
-        return Stream.of(first, second == null ? first : second)
-                .flatMap(leg -> leg.terms.keySet().stream())
-                .map(word -> OrderTerm.of(word).field())
-                .filter(Objects::nonNull)
-                .mapToInt(FieldDefinition::rules)
-                .reduce(isBracketOfVersion3() ? 3 : 2, Math::max);
     }
 
     /** Whether it asks to prevent self-trades within its account. */

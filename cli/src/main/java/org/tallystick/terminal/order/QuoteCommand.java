@@ -28,7 +28,6 @@ import org.tallystick.terminal.desk.RejectionNotice;
 import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.ShardSearch;
-import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import org.tallystick.terminal.order.QuotePhrase.Offer;
 import picocli.CommandLine.Command;
@@ -50,8 +49,6 @@ import picocli.CommandLine.Parameters;
             "  tally order quote ABC none"
         })
 final class QuoteCommand extends DeskCommand {
-
-    private static final int RULES = 3;
 
     @Parameters(index = "0", paramLabel = "SYMBOL", description = "The first instrument.")
     private String symbol;
@@ -211,7 +208,6 @@ final class QuoteCommand extends DeskCommand {
     protected int run() {
         QuotePhrase phrase = readWords();
         oldQuotes = List.of();
-        desk().requireRules(isKeptOnDisconnect ? TerminalSession.MAKER_RULES : RULES);
         List<String> symbols = phrase.quotes.keySet().stream()
                 .filter(name -> !isUnited() || shardsBySymbol.get(name) == desk().shard())
                 .toList();
@@ -310,9 +306,7 @@ final class QuoteCommand extends DeskCommand {
         RequestOutcome outcome = desk().request(message::send, () -> "order open");
         MassQuoteReportDecoder report = outcome.first(MassQuoteReportDecoder::new);
         if (report == null) {
-            desk().facts()
-                    .needsRules(RULES)
-                    .check(outcome, "CommandRejected", "The quote was rejected, and the old quotes still stand.");
+            desk().facts().check(outcome, "CommandRejected", "The quote was rejected, and the old quotes still stand.");
             throw CommandFailure.outcomeUnknown(
                     "The session has lost its reports.", "order open", desk().participant());
         }

@@ -56,7 +56,6 @@ public final class CalendarCommand extends CommandGroup {
 
     /** The next steps of an instrument, with an operator's overrides. */
     static List<ScheduledStep> stepsAhead(TerminalSession desk, Tradable instrument, int most) {
-        desk.requireRules(OperatorRequest.CONTROL_RULES);
         Listing steps = desk.session().listing().begin(ListKind.SCHEDULE).instrument(instrument.id());
         return desk.list(steps, ListedStepDecoder::new, any -> true, most).stream()
                 .map(ScheduledStep::of)
@@ -93,7 +92,6 @@ public final class CalendarCommand extends CommandGroup {
     }
 
     private static void send(TerminalSession desk, CalendarMessage message, String lead) {
-        desk.requireRules(OperatorRequest.CONTROL_RULES);
         RequestOutcome answer = desk.request(() -> message.send(desk.session()), () -> "calendar show");
         OperatorRequest.check(
                 desk.facts().with("command.calendar", message.calendar()),
@@ -233,7 +231,6 @@ public final class CalendarCommand extends CommandGroup {
 
         @Override
         int run(TradingCalendar calendar, String name) {
-            desk().requireRules(OperatorRequest.CONTROL_RULES);
             List<Tradable> joining = symbols.stream()
                     .filter(this::isHere)
                     .map(directory()::instrument)

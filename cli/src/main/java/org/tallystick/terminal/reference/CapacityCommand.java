@@ -6,7 +6,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.codecs.entry.ListedCapacityDecoder;
-import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.CapacityKind;
 import org.tallystick.codecs.types.ListKind;
@@ -31,7 +30,6 @@ public final class CapacityCommand extends CommandGroup {
     private static final String REQUEST = "CapacityRequest";
 
     private static List<ListedCapacityDecoder> read(TerminalSession desk) {
-        desk.requireRules(DataDictionary.operatorCommand(REQUEST).rules());
         return desk.list(ListKind.CAPACITY, ListedCapacityDecoder::new);
     }
 

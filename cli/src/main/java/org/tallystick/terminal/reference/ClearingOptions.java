@@ -15,6 +15,7 @@ import org.tallystick.admin.internal.ProtectionCommands;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.DecimalText;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.MarginTerms;
@@ -119,14 +120,14 @@ final class ClearingOptions {
         return mark == null ? index : mark;
     }
 
-    /** The version of the rules that these options need. */
-    int rules() {
+    /** The newest feature of the rules that these options need. */
+    Rules.Feature newestFeature() {
         boolean isNewer =
                 budget != null || margins.maxPriceAgeMs() != ClearingTerms.ABSENT || isFuture && index != null;
         if (settlement.isGiven()) {
-            return TerminalSession.FAIR_CLEARING_RULES;
+            return Rules.Feature.FAIR_CLEARING;
         }
-        return isNewer ? TerminalSession.SOLVENCY_RULES : TerminalSession.CLEARING_RULES;
+        return isNewer ? Rules.Feature.SOLVENCY : Rules.Feature.CONTROLS;
     }
 
     /** Sends what a definition cannot carry. A rejection ends the command, with {@code lead} before its reason. */

@@ -28,7 +28,6 @@ final class Closures {
 
     private static boolean check(TerminalSession desk, String name, boolean isAccount) {
         OperatorCommand check = OperatorCommand.of("ClosureCheck");
-        desk.requireRules(check.definition().rules());
         try {
             NameDirectory.Account account = isAccount ? desk.directory().anyAccount(name) : null;
             check.set(

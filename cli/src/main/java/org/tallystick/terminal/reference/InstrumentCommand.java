@@ -15,6 +15,7 @@ import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.PriceProtection;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.entry.AuctionIndicativeDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
@@ -30,7 +31,6 @@ import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.Inbox;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
-import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -229,11 +229,9 @@ public final class InstrumentCommand extends CommandGroup {
             protection.checkReference(planned);
             boolean isProtected = protection.setsAny(collarAndBands());
             if (guard() != null) {
-                desk().requireRules(TerminalSession.SOLVENCY_RULES);
+                desk().requireRules(Rules.Feature.SOLVENCY);
             }
-            if (isProtected || calendar != null || clearing.isCleared()) {
-                desk().requireRules(clearing.rules());
-            }
+            desk().requireRules(clearing.newestFeature());
             ClearingTerms terms = clearing.isCleared() ? clearing.terms(directory(), planned) : null;
             clearing.checkPrices(planned, guard());
             // A symbol that exists gets the answer DUPLICATE_ID, on which a repeated script or venue file relies.

@@ -141,10 +141,6 @@ final class LimitCommands {
             LimitKind kind = Wording.value(LimitKind.class, "limit", kindText);
             part.check();
             OperatorRequest request = request(kind);
-            desk().requireRules(
-                            kind == LimitKind.POSITION
-                                    ? TerminalSession.SOLVENCY_RULES
-                                    : OperatorRequest.CONTROL_RULES);
             Owner owner = part.of(directory(), directory().participant(participant));
             check(
                     kind != LimitKind.POSITION || owner.scope() != Scope.SESSION,
@@ -249,7 +245,6 @@ final class LimitCommands {
 
         @Override
         protected int run() {
-            desk().requireRules(OperatorRequest.CONTROL_RULES);
             int id = participant == null
                     ? Owner.NO_ID
                     : directory().participant(participant).id();
@@ -302,7 +297,6 @@ final class LimitCommands {
         /** Sends the request, and prints the owner's status and the other blocks of its participant, which are independent. */
         final int send(String message) {
             part.check();
-            desk().requireRules(OperatorRequest.CONTROL_RULES);
             check(
                     participant != null || !directory().self().has(NameDirectory.Role.OPERATOR),
                     "An operator must name the participant");

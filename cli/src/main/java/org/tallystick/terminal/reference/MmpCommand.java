@@ -18,7 +18,6 @@ import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.MmpNotice;
 import org.tallystick.terminal.desk.ShardScope;
-import org.tallystick.terminal.desk.TerminalSession;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -65,7 +64,6 @@ public final class MmpCommand extends CommandGroup {
 
         final int send(OperatorRequest request, String result) {
             request.set("instrumentId", symbol()).set("mmpGroup", group);
-            desk().requireRules(TerminalSession.MAKER_RULES);
             NameDirectory.Account account = account(directory(), accountName);
             request.units("accountId", account.id()).send(desk(), "Nothing was changed.");
             return isJson()
@@ -193,7 +191,6 @@ public final class MmpCommand extends CommandGroup {
 
         @Override
         protected int run() {
-            desk().requireRules(TerminalSession.MAKER_RULES);
             int only =
                     accountName == null ? 0 : account(directory(), accountName).id();
             List<ListedMmpDecoder> all =

@@ -35,9 +35,6 @@ import org.tallystick.terminal.desk.Wording;
 
 /** An operator command as it was typed. Words and numbers are checked at once, names and amounts when it is sent. */
 public final class OperatorRequest {
-    /** The version of the rules that brought limits, protection and schedules. */
-    static final int CONTROL_RULES = 3;
-
     private static final String PRICE = "price";
     private static final int RATE_DECIMALS = 9;
     private static final int CONFIRMATION_ATTEMPTS = 20;
@@ -124,10 +121,7 @@ public final class OperatorRequest {
 
     /** Sends it and waits. A rejection ends the command, with {@code lead} before its reason. */
     public void send(TerminalSession desk, String lead) {
-        if (command.definition().rules() >= CONTROL_RULES) {
-            desk.requireRules(command.definition().rules());
-        }
-        ReasonFacts facts = desk.facts().needsRules(command.definition().rules());
+        ReasonFacts facts = desk.facts();
         for (CommandParameter parameter : command.definition().parameters()) {
             String typed = namesAndAmounts.get(parameter);
             if (typed != null) {

@@ -9,7 +9,6 @@ import org.tallystick.admin.ShardRules;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.MessageLimits;
-import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.CommandGroup;
 import org.tallystick.terminal.desk.CommandFailure;
@@ -97,10 +96,6 @@ public final class ParticipantCommand extends CommandGroup {
             boolean isGateway = planned.has(NameDirectory.Role.GATEWAY);
             check(represented.isEmpty() || isGateway, "--represents needs --roles gateway");
             check(isGateway || !planned.has(NameDirectory.Role.ALL_TRADERS), "all-traders needs the role gateway too");
-            if (planned.has(NameDirectory.Role.ALL_TRADERS) || planned.has(NameDirectory.Role.SIGNUP)) {
-                desk().requireRules(
-                                DataDictionary.operatorCommand("RolesRequest").rules());
-            }
             check(
                     represented.size() <= MessageLimits.MAX_GROUP_ENTRIES,
                     "--represents: expected at most " + MessageLimits.MAX_GROUP_ENTRIES + " participants");

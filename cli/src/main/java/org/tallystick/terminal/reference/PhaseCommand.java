@@ -77,11 +77,7 @@ final class PhaseCommand extends UncrossingCommand {
         check(price == null || uncrosses, "--price needs --uncross");
         TradingPhase wanted = phaseText == null ? null : phase(phaseText);
         Tradable instrument = directory().instrument(symbol);
-        if (uncrosses
-                && price == null
-                && wanted != null
-                && CallPhases.include(instrument.phase())
-                && desk().rulesVersion() >= OperatorRequest.CONTROL_RULES) {
+        if (uncrosses && price == null && wanted != null && CallPhases.include(instrument.phase())) {
             return endCall(instrument, wanted);
         }
         long seqBefore = uncrosses ? beforeUncross() : 0;
@@ -90,7 +86,7 @@ final class PhaseCommand extends UncrossingCommand {
                     .set("price", price)
                     .send(desk(), symbol + " was not uncrossed.");
         }
-        // Outside a call, at a stated price and under older rules these are two commands, so the phase follows at once.
+        // Outside a call and at a stated price these are two commands, so the phase follows at once.
         CommandFailure failure = null;
         try {
             if (wanted != null) {

@@ -24,13 +24,10 @@ record ProtectionView(Tradable instrument, Protection protection) {
     private static final Protection NOTHING = new Protection(
             0, PriceProtection.Settings.NONE, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, null, "", ABSENT);
 
-    /** Under older rules, nothing is set. */
     static List<ProtectionView> of(TerminalSession desk, List<Tradable> instruments) {
         Map<Integer, Protection> byId = new HashMap<>();
-        if (desk.rulesVersion() >= OperatorRequest.CONTROL_RULES) {
-            desk.list(ListKind.PROTECTIONS, ListedProtectionDecoder::new, Protection::of, any -> true)
-                    .forEach(each -> byId.put(each.instrumentId(), each));
-        }
+        desk.list(ListKind.PROTECTIONS, ListedProtectionDecoder::new, Protection::of, any -> true)
+                .forEach(each -> byId.put(each.instrumentId(), each));
         return instruments.stream()
                 .map(each -> new ProtectionView(each, byId.getOrDefault(each.id(), NOTHING)))
                 .toList();

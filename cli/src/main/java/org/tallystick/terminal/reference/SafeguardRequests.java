@@ -5,6 +5,7 @@ import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.trading.Tradable;
+import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.MarginTerms;
 import org.tallystick.codecs.types.RejectReason;
@@ -38,7 +39,7 @@ record SafeguardRequests(TerminalSession desk, Tradable instrument) {
 
     /** Its current state. Ends the command unless it can have safeguards. */
     ClearedInstrument derivative() {
-        desk.requireRules(TerminalSession.SOLVENCY_RULES);
+        desk.requireRules(Rules.Feature.SOLVENCY);
         ClearedInstrument cleared = desk.directory().cleared().get(instrument.id());
         if (cleared == null || !cleared.isDerivative()) {
             throw new CommandFailure(

@@ -33,7 +33,6 @@ final class SessionCommands {
 
     /** The sessions of one participant, or for null all that the desk may see. */
     private static List<ListedSessionStateDecoder> sessions(TerminalSession desk, String participant) {
-        desk.requireRules(REMOVAL.rules());
         int id = participant == null
                 ? 0
                 : desk.directory().participant(participant).id();
@@ -162,7 +161,6 @@ final class SessionCommands {
             check(isAllIdle == (session == null), "expected either a participant and a session, or --idle");
             check(isAllIdle || prefix == null, "--prefix needs --idle");
             check(participant != null || prefix != null && !prefix.isEmpty(), "--idle needs a participant or --prefix");
-            desk().requireRules(REMOVAL.rules());
             return isAllIdle
                     ? removeIdle(sessions(desk(), participant).stream()
                             .filter(each -> prefix == null || each.name().startsWith(prefix))

@@ -12,24 +12,24 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
-import org.tallystick.client.access.ClientKey;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.embedded.RemoteExchange;
-import org.tallystick.gateway.Gateway;
-import org.tallystick.gateway.GatewayConfig;
-import org.tallystick.gateway.door.ApiTokens;
 import org.tallystick.testing.Polling;
-import org.tallystick.testing.WebClient;
 
 /** The terminal at an exchange that somebody else began. */
 @Timeout(180)
 @Tag("process")
 final class OlderExchangeTest {
+    private static final String UPGRADE =
+            "this needs a newer one. An operator upgrades them with 'tally cluster upgrade'";
+
     @TempDir
     private Path dir;
 
@@ -62,63 +62,17 @@ final class OlderExchangeTest {
         }
     }
 
-    @Test
-    void shouldTakePlainOrdersUnderTheFirstRules() {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void shouldAskForAnUpgradeUnderTheFirstRulesAndServeAfterIt(int rules) {
         try (Seat seat = new Seat(dir)) {
-            begin(seat, 1);
-            seat.type("instrument add ABC --no-protect", "buy 10 ABC at 10", "replace 1 at 11")
-                    .says("order 1: buy 10 ABC at 11.00");
-            seat.type("buy 10 ABC at 10 id new").fails(1, "needs version 2");
-            seat.type("participant limits").fails(1, "needs version 3");
-            seat.type("money asset USD 2").fails(1, "needs version 3");
-            seat.type("account positions --derivatives", "instrument list").says("no positions", "ABC");
-            seat.type("instrument show ABC", "calendar show").says("no instrument follows");
-        }
-    }
+            begin(seat, rules);
+            seat.type("instrument list").fails(1, UPGRADE);
 
-    @Test
-    void shouldRefuseATaggedTermUnderTheSecondRulesAndGoOn() {
-        try (Seat seat = new Seat(dir)) {
-            begin(seat, 2);
-            seat.type("instrument add ABC --no-protect", "participant add ALICE")
-                    .done();
-            seat.type("buy 10 ABC at 10 algo-id 7").fails(1, "needs version 3");
-            seat.type("participant remove-session ALICE --idle").fails(1, "needs version 3");
-            seat.type("keys register " + ClientKey.generate().publicKey().hex() + " --participant ALICE --roles read")
-                    .fails(1, "needs version 3");
-            seat.type("buy 10 ABC at 10").says("order 1");
-            seat.type("instrument add NEW").fails(1, "needs version 3");
-            seat.type("instrument halt ABC").fails(1, "needs version 3");
-            seat.type("instrument add NEW --future --quote USD --margin 10/5 --no-protect")
-                    .fails(1, "needs version 3");
-            seat.type("money deposit USD ALICE 1").fails(1, "needs version 3");
-            seat.type("account balances").fails(1, "needs version 3");
-            seat.type("sell 1 ABC at market reduce-only").fails(1, "needs version 3");
-            seat.type("close ABC").fails(1, "not a future or perpetual");
-            seat.type("quote ABC bid 1 at 9").fails(1, "needs version 3");
-            seat.type("buy 1 ABC at 9 stop-loss 8").fails(1, "needs version 3");
-            seat.type("buy 1 ABC at 9 mmp").fails(1, "needs version 5");
-            seat.type("mmp reset").fails(1, "needs version 5");
-            seat.type("mass-cancel --ids 1").fails(1, "needs version 3");
-            seat.type("mass-cancel ABC --side buy").says("1 order cancelled");
-            seat.type("instrument add NEW --no-protect --phase pre-open", "instrument phase NEW continuous --uncross")
-                    .says("nothing traded", "was pre-open");
+            Typed.alone("cluster upgrade --timeout 60 --dir " + dir).says("from now on");
 
-            Path data = dir.resolve("gateway");
-            try (RemoteExchange exchange = RemoteExchange.at(seat.cluster).open();
-                    Gateway gateway = Gateway.launch(
-                            GatewayConfig.of(exchange, "BOSS", data).port(0).build())) {
-                WebClient user = new WebClient(gateway.address())
-                        .bearing(new ApiTokens(data).create("ALICE", List.of("trade"), ""));
-                String make = "/assets/ABC/orders/makeOrder";
-                String bid = "{'side':'buy','type':'limit','qty':1,'limit':2%s}";
-
-                WebClient.Answer refused = user.post(make, bid.formatted(",'algoID':7"));
-
-                assertEquals("400 UNSUPPORTED_RULES", refused.error(), refused::toString);
-                assertTrue(refused.json().get("message").asText().contains("tally cluster upgrade"), refused::toString);
-                assertEquals("2", user.post(make, bid.formatted("")).text("orderID"));
-            }
+            seat.type("instrument add ABC --no-protect", "buy 10 ABC at 10").says("order 1");
+            seat.type("watch --topic controls --once --from-seq 1 --json").says("FrameJoiningSet");
         }
     }
 
@@ -128,7 +82,7 @@ final class OlderExchangeTest {
             begin(seat, 3);
             String terms = " --perpetual --quote USD --tick 1 --margin 10/5 --index 100";
             String add = "instrument add GAS --max-price-age off --funding-every off" + terms;
-            seat.type("money asset USD 2", add).fails(1, "needs version 4");
+            seat.type("money asset USD 2", add).fails(1, UPGRADE);
             seat.type(add + " --price-guard off").done();
             seat.type(
                             "participant add CY",
@@ -144,12 +98,25 @@ final class OlderExchangeTest {
                     "money terms GAS --margin 12/6",
                     "money guard GAS 5",
                     "participant limit CY position 5 --symbol GAS",
-                    "close GAS at 110 gtc --as CY",
-                    "close GAS stop 90 on-mark --as CY")) {
-                seat.type(line).fails(1, "needs version 4");
+                    "close GAS stop 90 on-mark --as CY",
+                    "buy 1 GAS at 99 mmp --as DI",
+                    "buy 1 GAS at 99 keep-on-disconnect --as DI",
+                    "quote GAS bid 1 at 99 --keep-on-disconnect --as DI",
+                    "mmp reset --as DI",
+                    "mmp list --as DI",
+                    "money freezes",
+                    "money freeze CY",
+                    "capacity show",
+                    "participant close DI --check",
+                    "participant add EVE --roles signup",
+                    "instrument rename GAS OIL",
+                    "money funding-terms GAS --every 8h")) {
+                seat.type(line).fails(1, UPGRADE);
             }
+            seat.type("close GAS at 110 gtc --as CY").fails(1, "needs version 4");
+            seat.type("order open --as DI").says("no ");
             seat.type("instrument add OIL --funding-every 1h --no-protect" + terms)
-                    .fails(1, "needs version 5");
+                    .fails(1, UPGRADE);
             seat.type("instrument show OIL").fails(1, "no instrument");
             seat.type("money mark GAS 94", "watch --once --as CY")
                     .says(": long 10 GAS liquidated at 94 (charge 40.00 USD");

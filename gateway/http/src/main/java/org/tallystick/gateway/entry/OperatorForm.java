@@ -14,14 +14,12 @@ import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.MessageLimits;
-import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.AmendRequestEncoder;
 import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.schema.Reasons;
-import org.tallystick.codecs.types.LimitKind;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.http.ApiException;
@@ -200,12 +198,6 @@ final class OperatorForm {
             case SESSION -> readName(parameter, owners.session(parameter.http()));
             case PRICE, QUANTITY -> readAmount(parameter);
             default -> understood.put(parameter.http(), setPlain(command, parameter, fields));
-        }
-        // Older rules would call the word invalid.
-        if ("limitKind".equals(parameter.wire().name())
-                && command.number(parameter) == LimitKind.POSITION.value()
-                && !new Rules(market.rulesVersion()).has(Rules.Feature.SOLVENCY)) {
-            throw Rejections.of(RejectReason.UNSUPPORTED_RULES, parameter.http(), fields, asset);
         }
     }
 

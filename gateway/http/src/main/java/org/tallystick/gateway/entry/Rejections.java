@@ -36,6 +36,11 @@ final class Rejections {
 
     /** {@return the error for a reason; the field, with the fields and the asset of its request, may be null} */
     static ApiException of(RejectReason reason, String field, Fields fields, Asset asset) {
+        if (reason == RejectReason.BAD_ENUM) {
+            // The gateway sends only values of its own schema, so one that the exchange does not know is of newer
+            // rules.
+            return of(RejectReason.UNSUPPORTED_RULES, field, fields, asset);
+        }
         String value = field == null ? null : fields.asSent(field);
         String sentence = switch (reason) {
             case UNKNOWN_ORDER -> "The order has ended.";
