@@ -5,7 +5,7 @@
 #
 # Metrics of those tables without a rule:
 #   commands_total: only you know your trading hours.
-#   joins_frames: only you know whether older readers follow the event stream.
+#   joins_frames: it is 0 only until tally cluster upgrade.
 #   cluster_commit_position_bytes, archive_position_bytes: scrapes are not simultaneous. TallystickNodeLags covers them.
 #   messages_delayed_total: a short burst raises it. TallystickFlood covers a flood.
 #   live_orders, mmp_entries, mmp_orders: TallystickBoundNear compares them with their capacity limit.

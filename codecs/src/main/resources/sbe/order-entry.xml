@@ -837,7 +837,7 @@
     </sbe:message>
     <sbe:message name="FrameJoiningRequest" id="139" sinceVersion="3" description="Set whether the commands of one CommandRows share a frame of the event stream">
         <field name="header" id="5000" type="commandHeader"/>
-        <field name="joining" id="6209" type="FrameJoining" description="Whether frames are joined. Readers of the event stream from before version 4 of the rules stop at a joined frame"/>
+        <field name="joining" id="6209" type="FrameJoining" description="Whether frames are joined"/>
     </sbe:message>
   <sbe:message name="AmendRequest" id="141" sinceVersion="3" description="Change an instrument's terms">
     <field name="header" id="5000" type="commandHeader"/>

@@ -49,7 +49,6 @@ import org.tallystick.terminal.reference.CalendarCommand;
 import org.tallystick.terminal.reference.CapacityCommand;
 import org.tallystick.terminal.reference.ClockCommand;
 import org.tallystick.terminal.reference.DictionaryCommand;
-import org.tallystick.terminal.reference.FramesCommand;
 import org.tallystick.terminal.reference.InstrumentCommand;
 import org.tallystick.terminal.reference.MmpCommand;
 import org.tallystick.terminal.reference.ParticipantCommand;
@@ -90,7 +89,6 @@ import picocli.CommandLine.TypeConversionException;
             FixCommand.class,
             BinaryCommand.class,
             FlowCommand.class,
-            FramesCommand.class,
             GatewayCommand.class,
             InstrumentCommand.class,
             KeysCommand.class,

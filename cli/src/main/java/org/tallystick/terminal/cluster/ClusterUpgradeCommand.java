@@ -1,5 +1,12 @@
 package org.tallystick.terminal.cluster;
 
+import org.tallystick.codecs.types.FrameJoining;
+import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.client.SessionListener;
+import org.tallystick.client.SessionConfig;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.BlockingClient;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -26,7 +33,7 @@ import picocli.CommandLine.Command;
             "Upgrades a running exchange to the newest version of the rules.",
             "First restart every node with this build, one after the other. The market stays open and keeps its",
             "orders. This cannot be undone: older builds cannot read what follows. See 'Upgrading' in",
-            "docs/operating/upgrading.md.",
+            "docs/operating/upgrading.md. It also turns on the joining of frames, which saves disk space.",
             "Version 5 limits the work that one trader can cause, and clears derivatives more fairly.",
             "Version 6 stops rigged auctions and blocked books, and locks only the money that is at risk.",
             "Version 7 stops market orders at the collar, lets every resting order trade at its price, and rounds",
@@ -73,9 +80,8 @@ final class ClusterUpgradeCommand extends OperatorCall {
         answer = cluster.cluster() == null
                 ? answerFrom(members.open(cluster))
                 : answerFrom(LocalCluster.open(cluster.cluster()).glance(), true);
-        if (answer == null) {
-            ask(cluster);
-        }
+        if (answer == null || answer == RejectReason.RULES_IN_FORCE) {
+ ask(cluster); }
         return tell();
     }
 
@@ -158,8 +164,27 @@ final class ClusterUpgradeCommand extends OperatorCall {
             }
             idle.idle(connection.poll());
             if (connection.refusal() != null) {
-                throw connection.refusal();
-            }
+                throw connection.refusal(); } }
+        if (answer == RejectReason.NONE || answer == RejectReason.RULES_IN_FORCE) {
+            joinFrames(new BlockingClient<>(connection, idle::idle, Duration.ofSeconds(timeout), IllegalStateException::new));
+        }
+    }
+
+    /** An exchange that began before version 4 of the rules joins no frames until an operator turns that on. */
+    private void joinFrames(BlockingClient<IllegalStateException> client) {
+        String obstacle;
+        try {
+            ExchangeSession session = client.attach(SessionConfig.of(operator, "tally-upgrade"), new SessionListener() {});
+            // Under the clock of flows, the request must not move the time.
+            session.transactTimeNs(0);
+            OperatorCommand join = OperatorCommand.of("FrameJoiningRequest").set("joining", FrameJoining.ON.value());
+            RejectReason reason = client.request(() -> session.command(join)).reason();
+            obstacle = reason == RejectReason.NONE ? null : reason.name();
+        } catch (IllegalStateException e) {
+            obstacle = e.getMessage();
+        }
+        if (obstacle != null) {
+            warn("the joining of frames, which saves disk space, may still be off (" + obstacle + "). Repeat this command later");
         }
     }
 

@@ -18,7 +18,7 @@ final class CommandList implements IHelpSectionRenderer {
             List.of(
                     "Try it: demo paper flow",
                     "Trade: order book watch alert account mmp shell",
-                    "Administer the market: instrument participant keys money calendar capacity clock frames",
+                    "Administer the market: instrument participant keys money calendar capacity clock",
                     "Operate: venue cluster node shards backup",
                     "Serve clients: gateway binary fix feed",
                     "Audit: log seal",
