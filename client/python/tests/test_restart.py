@@ -258,13 +258,6 @@ def test_renews_the_timer_by_steps_and_not_by_orders(gateway, clock):
     assert gateway.commands == [fire, "makeOrder", renew, renew, {"timeout": 0, "now": True}]
 
 
-def test_lets_the_timer_run_out_at_an_older_gateway(gateway, clock):
-    gateway.faults["/orders/cancelAfter"] = error(400, "UNKNOWN_FIELD")
-    with start(cancel_on_exit=8):
-        assert clock.now > 1
-    assert [each["timeout"] for each in gateway.commands] == [1, 8, 1]
-
-
 @pytest.mark.usefixtures("clock")
 def test_keeps_the_exception_of_a_program_that_cannot_cancel(gateway):
     with pytest.warns(UserWarning, match="timer"), pytest.raises(KeyError), start(cancel_on_exit=8):

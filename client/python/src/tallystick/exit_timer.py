@@ -7,11 +7,10 @@ import time
 import warnings
 from collections.abc import Callable
 
-from .errors import Refused, TallystickError
+from .errors import TallystickError
 
 _MOST_SECONDS = 3600
 _RENEWALS_IN_TIMEOUT = 4
-_SHORTEST_TIMER_WAIT_SECONDS = 1.5
 
 
 class ExitTimer:
@@ -29,12 +28,8 @@ class ExitTimer:
     def start(self) -> None:
         """Ends the orders that exist now, which a renewal would keep alive, and sets the timer."""
         started_at = time.monotonic()
-        if self._fire(self._seconds):
-            self._renewed_at = started_at
-        else:
-            time.sleep(_SHORTEST_TIMER_WAIT_SECONDS)
-            self._renewed_at = -math.inf
-            self.renew()
+        self._send(timeout=self._seconds, now=True)
+        self._renewed_at = started_at
 
     def renew(self) -> None:
         now = time.monotonic()
@@ -56,17 +51,6 @@ class ExitTimer:
 
     def close(self) -> None:
         try:
-            self._fire(0)
+            self._send(timeout=0, now=True)
         except TallystickError as error:
             warnings.warn(f"the orders may stay until the timer of cancel_on_exit runs out: {error}", stacklevel=2)
-
-    def _fire(self, next_timeout: int) -> bool:
-        """Returns false at an older gateway, where the switch fires a second later instead."""
-        try:
-            self._send(timeout=next_timeout, now=True)
-        except Refused as refusal:
-            if refusal.code != "UNKNOWN_FIELD":
-                raise
-            self._send(timeout=1)
-            return False
-        return True

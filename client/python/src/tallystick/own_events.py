@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-from .errors import Gap, Refused
+from .errors import Gap
 from .models import Fill, MarginEvent, MmpTrigger
 from .reader import Reader
 from .restart import RestartPoint
@@ -28,9 +28,9 @@ class OwnEvents:
         self._arrived: list[Fill | MarginEvent | MmpTrigger] = []
         self._fills = client.watch_fills(after=start.fills_seq, shard=shard)
         self._margin_events = client.watch_margin_events(after=start.margin_seq, shard=shard)
-        self._mmp = client.subscribe("mmp", shard=shard)
-        self._mmp.restart(start.triggers_seq)
-        self._triggers = Stream(MmpTrigger, "triggers", self._mmp, history=None)
+        mmp = client.subscribe("mmp", shard=shard)
+        mmp.restart(start.triggers_seq)
+        self._triggers = Stream(MmpTrigger, "triggers", mmp, history=None)
         self._streams: tuple[Stream[Any], ...] = (self._fills, self._margin_events, self._triggers)
         for stream in self._streams:
             stream._subscription._history = start.history
@@ -57,14 +57,7 @@ class OwnEvents:
             for change in stream._drain():
                 self._arrived.append(change)
                 self._on_change(change)
-        try:
-            if not self._mmp.is_closed:
-                self._arrived.extend(self._triggers._drain())
-        except Refused as refusal:
-            if refusal.code != "BAD_VALUE":
-                raise
-            # An older gateway has no such channel.
-            self._mmp.close()
+        self._arrived.extend(self._triggers._drain())
 
     def take(self) -> list[Fill | MarginEvent | MmpTrigger]:
         """Returns what has been collected, each kind in order, and moves `point` past those events."""

@@ -6,7 +6,7 @@ import re
 import zlib
 from typing import Any, NamedTuple
 
-from .errors import Refused, RestartError
+from .errors import RestartError
 from .reader import Reader
 
 _TEXT = re.compile(r"(live-1 ([0-9a-f]{16})((?: [0-9]{1,19}){7})) ([0-9a-f]{8})")
@@ -103,13 +103,7 @@ def _check_origin(stored: RestartPoint, now: RestartPoint, shard_clusters: list[
 
 def _restored_seq(client: Reader, shard: int | None, stored: RestartPoint, history: int) -> int:
     """Returns the last event that the point's history shares with the current history."""
-    try:
-        restores = client.get("/restores", shard=shard)["restores"]
-    except Refused as refusal:
-        if refusal.status != 404:
-            raise
-        # An older gateway has no such route.
-        restores = []
+    restores = client.get("/restores", shard=shard)["restores"]
     kept = next((each["restoredSeq"] for each in restores if each["previousHistory"] == stored.history), None)
     if kept is None or restores[-1]["history"] != history:
         raise RestartError("LOST_IN_RESTORE", "the exchange was restored, and the gateway cannot show what was kept")

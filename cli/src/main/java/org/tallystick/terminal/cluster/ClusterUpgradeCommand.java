@@ -1,21 +1,21 @@
 package org.tallystick.terminal.cluster;
 
-import org.tallystick.codecs.types.FrameJoining;
-import org.tallystick.codecs.schema.OperatorCommand;
-import org.tallystick.client.SessionListener;
-import org.tallystick.client.SessionConfig;
-import org.tallystick.client.ExchangeSession;
-import org.tallystick.client.BlockingClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.SessionConfig;
+import org.tallystick.client.SessionListener;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
+import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.FrameJoining;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.ClusterStatus;
@@ -23,7 +23,6 @@ import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.NamedMembers;
-import org.tallystick.terminal.desk.TerminalSession;
 import picocli.CommandLine.Command;
 
 /** {@code tally cluster upgrade}: lets a running exchange take the newest rules of this build. */
@@ -81,7 +80,8 @@ final class ClusterUpgradeCommand extends OperatorCall {
                 ? answerFrom(members.open(cluster))
                 : answerFrom(LocalCluster.open(cluster.cluster()).glance(), true);
         if (answer == null || answer == RejectReason.RULES_IN_FORCE) {
- ask(cluster); }
+            ask(cluster);
+        }
         return tell();
     }
 
@@ -107,8 +107,7 @@ final class ClusterUpgradeCommand extends OperatorCall {
         say(
                 "the exchange follows version %d of the rules %s",
                 VERSION, answer == RejectReason.NONE ? "from now on" : "already");
-        if (answer == RejectReason.NONE
-                && (before == null || before.market().rulesVersion() == FIRST_WITH_MONEY)) {
+        if (answer == RejectReason.NONE && (before == null || before.market().rulesVersion() == FIRST_WITH_MONEY)) {
             say(
                     OPEN_POSITIONS,
                     before == null ? "" : " --from-seq " + (before.market().lastSeq() + 1));
@@ -164,9 +163,12 @@ final class ClusterUpgradeCommand extends OperatorCall {
             }
             idle.idle(connection.poll());
             if (connection.refusal() != null) {
-                throw connection.refusal(); } }
+                throw connection.refusal();
+            }
+        }
         if (answer == RejectReason.NONE || answer == RejectReason.RULES_IN_FORCE) {
-            joinFrames(new BlockingClient<>(connection, idle::idle, Duration.ofSeconds(timeout), IllegalStateException::new));
+            joinFrames(new BlockingClient<>(
+                    connection, idle::idle, Duration.ofSeconds(timeout), IllegalStateException::new));
         }
     }
 
@@ -174,7 +176,8 @@ final class ClusterUpgradeCommand extends OperatorCall {
     private void joinFrames(BlockingClient<IllegalStateException> client) {
         String obstacle;
         try {
-            ExchangeSession session = client.attach(SessionConfig.of(operator, "tally-upgrade"), new SessionListener() {});
+            ExchangeSession session =
+                    client.attach(SessionConfig.of(operator, "tally-upgrade"), new SessionListener() {});
             // Under the clock of flows, the request must not move the time.
             session.transactTimeNs(0);
             OperatorCommand join = OperatorCommand.of("FrameJoiningRequest").set("joining", FrameJoining.ON.value());
@@ -184,7 +187,8 @@ final class ClusterUpgradeCommand extends OperatorCall {
             obstacle = e.getMessage();
         }
         if (obstacle != null) {
-            warn("the joining of frames, which saves disk space, may still be off (" + obstacle + "). Repeat this command later");
+            warn("the joining of frames, which saves disk space, may still be off (" + obstacle
+                    + "). Repeat this command later");
         }
     }
 
@@ -198,7 +202,6 @@ final class ClusterUpgradeCommand extends OperatorCall {
                 "not every member has stated that it knows version " + VERSION
                         + " of the rules. All must run this build and take part, and the exchange needs free connections"
                         + (silent.isEmpty() ? "" : ". Nodes " + silent + " report no status: down, or an older build?");
-            case UNKNOWN_TEMPLATE -> "the leader runs an older build; restart every node with this one";
             case NOT_AUTHORIZED -> "'" + operator + "' is not an operator; name one with --operator";
             case NO_GENESIS -> "the exchange is empty, and will get its rules with its genesis";
             case UNKNOWN_CONNECTION -> "the exchange has no free connection";

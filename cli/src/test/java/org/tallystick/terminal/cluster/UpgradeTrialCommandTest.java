@@ -16,9 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.shell.Typed;
 
-/** {@code tally cluster upgrade-trial}, from a release in this repository's history. */
+/** {@code tally cluster upgrade-trial}, from release 0.5.0 in this repository's history. */
 final class UpgradeTrialCommandTest {
-    private static final String OLD_COMMIT = "bff2a801";
+    private static final String OLD_COMMIT = "31c79363";
 
     private final StringWriter out = new StringWriter();
 

@@ -73,7 +73,6 @@ public final class AeronClusterLink implements ClusterLink {
     private long connectionId = Aeron.NULL_VALUE;
     private String closedDetail = "";
     private ClientCredentials credentials;
-    private boolean isKeyWithheld;
     private boolean isCut;
     private boolean hasBeenConnected;
     private long lostNs;
@@ -184,9 +183,8 @@ public final class AeronClusterLink implements ClusterLink {
                 return 0;
             }
             isTryingMembers = !untriedMembers.isEmpty();
-            credentials = new ClientCredentials(
-                            isKeyWithheld ? null : config.key(), config.principal(), false, config.shard())
-                    .checkedBy(site);
+            credentials =
+                    new ClientCredentials(config.key(), config.principal(), false, config.shard()).checkedBy(site);
             connect = AeronCluster.asyncConnect(clusterContext()
                     .egressChannel(relayed == null ? StatedSchema.addTo(answers) : relayed.egressChannel(answers)));
             state = State.CONNECTING;
@@ -254,7 +252,6 @@ public final class AeronClusterLink implements ClusterLink {
         state = State.CONNECTED;
         delayNs = minDelayNs;
         closedDetail = "";
-        isKeyWithheld = false;
         isCut = false;
         isOutdated = false;
         hasBeenConnected = true;
@@ -292,8 +289,6 @@ public final class AeronClusterLink implements ClusterLink {
             client.onError(new AccessRefusedException(
                     isName ? RejectReason.KEY_REQUIRED : RejectReason.BAD_TEXT, null, config.principal()));
         } else {
-            // Only a leader of an older release refuses a key without a word. It takes the name.
-            isKeyWithheld = !isKeyWithheld && credentials.challenge() == null;
             client.onError(new AeronException("the leader rejected the connection without a reason"));
             lose(nowNs, "");
             return;

@@ -7,15 +7,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
 import org.tallystick.codecs.entry.MessageHeaderEncoder;
 import org.tallystick.codecs.entry.RetirementEncoder;
 import org.tallystick.codecs.keys.StatedSite;
-import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.engine.ExchangeEngine;
-import org.tallystick.engine.session.Connections;
 import org.tallystick.engine.session.Generations;
 import org.tallystick.node.Member;
 
@@ -208,30 +205,12 @@ public final class Fence {
         follow(engine);
         isCaughtUp = gate.hasJoined();
         TakeoverMark mark = accepted;
-        if (isHolding && mark != null && isUnderstood(engine)) {
+        if (isHolding && mark != null) {
             if (firings == 0) {
                 unsent.set(retirement(mark));
             }
             firings = (firings + 1) % RESEND_FIRINGS;
         }
-    }
-
-    /** A member of an earlier release would reject the retirement, and diverge. */
-    private static boolean isUnderstood(ExchangeEngine engine) {
-        int since = DataDictionary.command(RetirementEncoder.TEMPLATE_ID).rules();
-        Connections open = engine.connections();
-        return engine.venue().genesis().rulesVersion() >= since
-                || open.count(name -> {
-                            int member = NodePrincipal.memberIdOf(name);
-                            return member != NodePrincipal.NOT_A_NODE
-                                    && open.count(other -> knows(NodePrincipal.KnownRules.of(other), member, since))
-                                            == 0;
-                        })
-                        == 0;
-    }
-
-    private static boolean knows(NodePrincipal.KnownRules stated, int member, int rulesVersion) {
-        return stated != null && stated.memberId() == member && stated.rulesVersion() >= rulesVersion;
     }
 
     private static DirectBuffer retirement(TakeoverMark mark) {

@@ -152,10 +152,6 @@ public final class ClusterResize {
             }
         }
         startAndCatchUp();
-        for (LocalNode node : cluster.nodes()) {
-            // A node that still runs an older build has noted none.
-            MemberCount.of(plan.from).write(node.folder());
-        }
         // What follows the last snapshot is replayed while the market waits.
         cluster.snapshot(timeout);
         plan.write(folder);

@@ -1,9 +1,6 @@
 package org.tallystick.node.status;
 
 import java.io.IOException;
-import java.net.SocketException;
-import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -50,11 +47,8 @@ public final class LeaderProbe {
                 sites.accept(answer.statedSite());
             }
             return isUp;
-        } catch (SocketException | SocketTimeoutException | UnknownHostException e) {
-            return false;
         } catch (IOException e) {
-            // An older build closes the connection without a response.
-            return true;
+            return false;
         }
     }
 }
