@@ -67,6 +67,18 @@ final class HelpTest {
         assertTrue(commandList(tally).get(1).startsWith("  demo "));
     }
 
+    @Test
+    void shouldBeginTheBenchmarksWithThoseThatMostUsersNeed() {
+        List<String> names = commandList(Tally.commandLine().getSubcommands().get("bench")).stream()
+                .skip(1)
+                .takeWhile(line -> line.startsWith("  "))
+                .filter(line -> line.matches("  \\w.*"))
+                .map(line -> line.strip().split(" ")[0])
+                .toList();
+
+        assertEquals(List.of("venue", "rtt", "throughput", "knee", "report", "compare"), names);
+    }
+
     private static List<String> commandList(CommandLine group) {
         return help(group).stream()
                 .dropWhile(line -> !"Commands:".equals(line))

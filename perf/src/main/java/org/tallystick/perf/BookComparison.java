@@ -45,9 +45,9 @@ final class BookComparison {
 
     /** What is done with the result of a comparison. */
     enum Purpose {
-        /** Targets are for the ratios of market and engine. */
+        /** Reports the ratios of market and engine. */
         PROFILE,
-        /** A step of a series whose ratio of the market has a target. */
+        /** A step of a series that gets all rounds, and reports the market's ratio. */
         JUDGED_STEP,
         /** A step of a series that only shows how times grow. */
         STEP,
@@ -165,11 +165,11 @@ final class BookComparison {
             details.put(label.replace('-', '_') + "_ratio", EngineBenchmark.decimal(ratio));
         }
         if (purpose == Purpose.JUDGED_STEP && subject.contender == Contender.MARKET) {
-            ratios.forEach(notes.figure(title + " to exchange-core's, " + name, "ratio")::add);
+            ratios.forEach(notes.gain(title + " to exchange-core's, " + name, "ratio")::add);
         }
         if (isOnProfile()) {
             if (subject.contender != Contender.PEER && subject.contender.base() == Contender.PEER) {
-                ratios.forEach(notes.figure(title + " to exchange-core's, " + name, "ratio")::add);
+                ratios.forEach(notes.gain(title + " to exchange-core's, " + name, "ratio")::add);
             }
             if (subject.contender == Contender.ENGINE) {
                 cost.cpuNs.forEach(ns -> notes.figure("commands a second, whole engine, " + name, "1/s")
@@ -181,7 +181,7 @@ final class BookComparison {
         }
         if (subject.contender.base() != Contender.PEER) {
             String base = purpose == Purpose.PERPETUAL ? " to version 3, " : " to the same without, ";
-            ratios.forEach(notes.figure(title + base + name, "ratio")::add);
+            ratios.forEach(notes.gain(title + base + name, "ratio")::add);
         }
         cost.cpuNs.forEach(notes.figure("an operation of " + title + ", " + name, "ns")::add);
         subject.details

@@ -39,11 +39,11 @@ public record EngineBenchmark(
     /** The name of the profile that trades the operations of {@code equity} in a perpetual. */
     public static final String PERPETUAL = "perpetual";
 
-    /** The step of the second series that has a target, and so all rounds. */
+    /** The step of the second series that gets all rounds. */
     private static final int JUDGED_INSTRUMENTS = 1_000;
     /** With it, both series have as many orders in all: one in a single book, the other in many. */
     private static final int RESTING_IN_EACH = 1_000;
-    /** The other steps of a series show how times grow, and are not judged. */
+    /** The other steps of a series only show how times grow. */
     private static final int ROUNDS_OF_SERIES = 3;
 
     @Override

@@ -56,7 +56,7 @@ final class PipelineComparison {
             }
             ratios.add(theirs.get(round).wallNs() / ours.get(round).wallNs());
         }
-        ratios.forEach(notes.figure("the cleared engine to exchange-core's pipeline, " + name, "ratio")::add);
+        ratios.forEach(notes.gain("the cleared engine to exchange-core's pipeline, " + name, "ratio")::add);
         ours.forEach(turn -> notes.figure("wall time of an operation, cleared engine, " + name, "ns")
                 .add(turn.wallNs()));
         for (Turn turn : theirs) {

@@ -63,7 +63,7 @@ final class EngineBenchmarkTest {
     }
 
     @Test
-    void shouldJudgeTheMarketOfAProfileAndDrawTheCostOfDepth() throws Exception {
+    void shouldCompareTheMarketOfAProfileAndDrawTheCostOfDepth() throws Exception {
         BenchNotes notes = BenchNotes.begin("engine", dir);
 
         new EngineBenchmark(
@@ -84,12 +84,9 @@ final class EngineBenchmarkTest {
         BenchRun run = notes.finish();
         assertTrue(run.isGood(), () -> "" + run.failures());
         assertEquals(
-                List.of(
-                        "our market to exchange-core's, equity",
-                        "the whole engine to exchange-core's, equity",
-                        "heap that a command takes, whole engine, equity"),
+                List.of("our market to exchange-core's, equity", "the whole engine to exchange-core's, equity"),
                 run.figures().stream()
-                        .filter(each -> each.target() != null)
+                        .filter(each -> ">=".equals(each.relation()))
                         .map(BenchRun.Value::name)
                         .toList());
         assertEquals(3_000, notes.details().at("/by_resting/3000/resting").asDouble(), 300);

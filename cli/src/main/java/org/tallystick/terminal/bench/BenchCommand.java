@@ -45,6 +45,6 @@ import picocli.CommandLine.Command;
         },
         description = {
             "Measures the engine, alone and beside another one, and whole clusters on this machine.",
-            "Prints the figures and a verdict on each target."
+            "Prints the figures, with their range and confidence interval."
         })
 public final class BenchCommand extends CommandGroup {}

@@ -3,13 +3,12 @@ package org.tallystick.terminal.bench;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.File;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.tallystick.archive.internal.TextTable;
@@ -20,12 +19,10 @@ import org.tallystick.perf.report.RunTables;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
-import org.tallystick.perf.rig.Verdict;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /** Runs a benchmark, prints its conditions, figures and verdict, and keeps the run where a folder is named. */
@@ -85,44 +82,32 @@ abstract class BenchmarkCommand extends TallyCommand {
         }
         BenchRun run = notes.finish();
         boolean isGood = isGood(run);
-        PrintWriter text = out();
-        describe(run).forEach(text::println);
-        List<List<String>> figures = RunTables.figures(run).stream()
-                .filter(row -> isPrinted(row.get(0)))
-                .toList();
-        for (List<List<String>> table : List.of(notes.table(), RunTables.series(run), figures)) {
-            if (table.size() > 1) {
-                text.println();
-                TextTable.lines(table, table.get(0).subList(0, 1)).forEach(text::println);
-            }
-        }
-        text.println();
-        run.failures().forEach(text::println);
-        text.println(isGood ? "verdict: ok" : "verdict: FAIL; failed rounds do not count above");
-        countVerdicts(run).forEach(text::println);
-        text.flush();
+        sayAll(describe(run));
+        sayAll(table(notes.table()));
+        sayAll(figures(run, this::isPrinted));
+        say(isGood ? "verdict: ok" : "verdict: FAIL; failed rounds do not count above");
         return isGood;
     }
 
-    /** The last lines; none where the run has no target. */
-    private List<String> countVerdicts(BenchRun run) {
-        List<String> lines = new ArrayList<>();
-        OptionSpec rounds = spec().findOption("--rounds");
-        if (rounds != null && run.count(Verdict.UNDECIDED) > 0) {
-            lines.add("More rounds may decide what is undecided: repeat the command with --rounds "
-                    + moreRounds(rounds.getValue()));
-        }
-        if (run.figures().stream().anyMatch(each -> each.target() != null)) {
-            lines.add(Stream.of(Verdict.values())
-                    .map(each -> run.count(each) + " " + each)
-                    .collect(Collectors.joining(", ", "targets: ", "")));
-        }
+    /** The tables of a run's rounds and of the chosen figures, and its failed rounds. */
+    static List<String> figures(BenchRun run, Predicate<String> isPrinted) {
+        List<String> lines = table(RunTables.series(run));
+        lines.addAll(table(RunTables.figures(run).stream()
+                .filter(row -> isPrinted.test(row.get(0)))
+                .toList()));
+        lines.add("");
+        lines.addAll(run.failures());
         return lines;
     }
 
-    /** Enough to make the interval of a few rounds about half as wide. */
-    static int moreRounds(int rounds) {
-        return Math.max(5, 3 * rounds);
+    /** An empty line and the table; nothing if the table has only headings. */
+    private static List<String> table(List<List<String>> rows) {
+        List<String> lines = new ArrayList<>();
+        if (rows.size() > 1) {
+            lines.add("");
+            lines.addAll(TextTable.lines(rows, rows.get(0).subList(0, 1)));
+        }
+        return lines;
     }
 
     private static List<String> describe(BenchRun run) {

@@ -29,40 +29,33 @@ final class SuiteCommands {
     private SuiteCommands() {}
 
     @Command(
-            exitCodeList = {"0:done, whichever targets were met", "1:a benchmark failed, or a round of it"},
+            exitCodeList = {"0:done, and every round counts", "1:a benchmark failed, or a round of it"},
             footerHeading = "%nExamples:%n")
     abstract static class SuiteCommand extends TallyCommand {
-        /** Runs the steps that are not complete, or all, and prints a verdict on each target. */
+        /** Runs the steps that are not complete, or all, and prints the figures of each. */
         final int run(List<Step> steps, Path folder, boolean isAgain) throws IOException {
             BenchSuite.Outcome outcome =
                     new BenchSuite(steps, new StepProcess(commands().mainClass()), err()).run(folder, isAgain);
             BenchReport report = BenchReport.read(folder);
-            sayAll(TextTable.lines(report.verdicts(), List.of("target", "run", "verdict")));
+            report.runs().forEach((name, run) -> {
+                say("%s", name);
+                sayAll(BenchmarkCommand.figures(run, figure -> true));
+            });
             say(
                     "%,d of %,d steps done, %,d of them before; %,d failed",
                     outcome.done(), steps.size(), outcome.skipped(), outcome.failed());
             say("page: %s", folder.resolve(BenchReport.PAGE));
             report.unread().forEach(line -> warn("not read: " + line));
-            List<Step> undecided = steps.stream()
-                    .filter(step -> report.undecided().contains(step.name()))
-                    .toList();
-            if (!undecided.isEmpty()) {
-                say("More rounds may decide what is undecided: scripts/tally bench full %s", moreRounds(undecided));
-            }
-            say("%s", report.summary());
             return outcome.failed() == 0 && report.unread().isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
         }
-
-        /** Options of {@code bench full} that measure these steps with more rounds. */
-        abstract String moreRounds(List<Step> undecided);
     }
 
     @Command(
             name = "quick",
             description = {
                 "Runs short benchmarks, in less than eight minutes on two cores.",
-                "Each runs in a JVM of its own, with few rounds. Prints a verdict on each target and names those that",
-                "were not measured. Quote figures from 'tally bench full' only. Progress goes to standard error."
+                "Each runs in a JVM of its own, with few rounds. Prints the figures of each.",
+                "Quote figures from 'tally bench full' only. Progress goes to standard error."
             },
             footer = {"  tally bench quick", "  tally bench quick --out target/quick"})
     static final class Quick extends SuiteCommand {
@@ -82,19 +75,14 @@ final class SuiteCommands {
                 return run(Suites.quick(), folder.path(), true);
             }
         }
-
-        @Override
-        String moreRounds(List<Step> undecided) {
-            return "--out target/bench";
-        }
     }
 
     @Command(
             name = "full",
             description = {
                 "Runs all benchmarks, in about 70 minutes on two cores.",
-                "Each runs in a JVM of its own. A report (index.html, report.md) is written beside the results, with",
-                "a verdict on each target. A suite that was interrupted continues with the first benchmark that is not",
+                "Each runs in a JVM of its own. A report (index.html, report.md) is written beside the results.",
+                "A suite that was interrupted continues with the first benchmark that is not",
                 "complete. A benchmark that fails is reported as FAIL, with its output in the folder logs, and the",
                 "others continue. Progress goes to standard error."
             },
@@ -150,15 +138,6 @@ final class SuiteCommands {
                     .toList();
             return run(steps, out, isAgain);
         }
-
-        @Override
-        String moreRounds(List<Step> undecided) {
-            int most = undecided.stream().mapToInt(Step::rounds).max().orElseThrow();
-            Path checkout = against.checkout();
-            return "--out " + out + (checkout == null ? "" : " --against " + checkout) + " --only "
-                    + String.join(",", names(undecided)) + " --rounds "
-                    + Math.min(MOST_ROUNDS, BenchmarkCommand.moreRounds(most));
-        }
     }
 
     private static List<String> names(List<Step> steps) {
@@ -178,7 +157,7 @@ final class SuiteCommands {
             description = {
                 "Writes a report of benchmark runs, with charts.",
                 "The report is one HTML page without further files (index.html), and Markdown with charts beside it.",
-                "It has a verdict on each target, the conditions, all figures, the targets that were not measured,",
+                "It has the conditions, all figures,",
                 "and the SHA-256 of all result files. Failed rounds are reported as FAIL, without figures."
             },
             footer = {
@@ -214,11 +193,10 @@ final class SuiteCommands {
             if (markdown != null) {
                 report.writeMarkdown(markdown);
             }
-            sayAll(report.missed());
+            report.runs().forEach((name, run) -> run.failures().forEach(line -> say("%s: %s", name, line)));
             say("page: %s", folder.resolve(BenchReport.PAGE));
             report.missing().forEach(line -> warn("missing: " + line));
             report.unread().forEach(line -> warn("not read: " + line));
-            say("%s", report.summary());
             return report.unread().isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
         }
     }

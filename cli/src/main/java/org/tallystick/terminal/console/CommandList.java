@@ -25,9 +25,9 @@ final class CommandList implements IHelpSectionRenderer {
                     "Measure: bench"),
             "tally bench",
             List.of(
-                    "Size a machine: venue defaults machine",
-                    "Suites and reports: quick full report compare",
-                    "Latency and throughput: rtt throughput knee sessions soak idle shards",
+                    "Start here: venue rtt throughput knee report compare",
+                    "Suites and machines: quick full defaults machine",
+                    "Other loads: sessions soak idle shards",
                     "Pauses: failover cold snapshot recovery runs steps",
                     "Fairness: flood stall slow-client",
                     "Gateways and market data: binary quotes fix gateway feed age",

@@ -100,8 +100,6 @@ final class BenchClusterCommandTest {
 
         BenchRun run = BenchRun.read(dir.resolve("run"));
         assertEquals("snapshot 1 memory", run.bench() + " " + run.topology() + " " + run.durability());
-        assertTrue(
-                run.values().stream().allMatch(value -> value.target() == null), "the target is for a million orders");
         assertSaid("5,000 resting orders");
         assertSaid("restore, 5,000 orders");
         String figures = Files.readString(json);

@@ -29,7 +29,7 @@ final class BenchEngineCommandTest {
 
     @Test
     @Tag("process")
-    void shouldShowMissedTargetsWithoutFailing() throws Exception {
+    void shouldShowTheRatiosToThePeer() throws Exception {
         Path json = dir.resolve("engine.json");
 
         int code =
@@ -38,11 +38,7 @@ final class BenchEngineCommandTest {
 
         String said = out.toString();
         assertEquals(ExitCodes.DONE, code, () -> said + err);
-        // A thousand commands are too few for the code to be compiled.
-        assertTrue(
-                said.matches(
-                        "(?s).*the whole engine to exchange-core's, equity .* (missed|undecided).*verdict: ok.*undecided\\s+"),
-                said);
+        assertTrue(said.matches("(?s).*the whole engine to exchange-core's, equity .*verdict: ok\\s+"), said);
         JsonNode figures = JsonMapper.builder().build().readTree(json.toFile());
         assertTrue(figures.at("/profiles/equity/market_ratio").isNumber(), figures::toPrettyString);
         assertTrue(figures.at("/engine/commands_per_second").isNumber(), figures::toPrettyString);

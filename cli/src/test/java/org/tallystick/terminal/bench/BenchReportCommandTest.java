@@ -57,11 +57,7 @@ final class BenchReportCommandTest {
         assertTrue(Files.exists(run.resolve("report/report.md")));
         assertTrue(Files.readString(markdown).startsWith("by hand\n"), "text is lost");
         assertTrue(Files.readString(markdown).contains("101 µs"), "no figure");
-        assertTrue(
-                out.toString()
-                        .matches("(?s).*\n0 of (\\d+) targets met, 0 missed, 0 undecided, \\1 not measured\\.\\s+"),
-                out::toString);
-        assertTrue(out.toString().contains("page: " + run.resolve("report/index.html")), out::toString);
+        assertEquals("page: " + run.resolve("report/index.html"), out.toString().strip());
     }
 
     @Test

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.perf.rig.BenchRun;
-import org.tallystick.perf.rig.Verdict;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.shell.Typed;
 
@@ -55,9 +54,6 @@ final class BenchRigCommandTest {
         assertTrue(said.contains("p99.9"), said);
         assertTrue(said.contains(file.isGood() ? "verdict: ok" : "verdict: FAIL"), said);
         assertEquals(2, file.series().size());
-        if (file.count(Verdict.UNDECIDED) > 0) {
-            assertTrue(said.contains("repeat the command with --rounds 5"), said);
-        }
         assertEquals(0, file.series().stream().mapToLong(BenchRun.Series::lost).sum());
         assertTrue(Files.exists(run.resolve(file.series().get(0).hlog())));
         assertFalse(Files.exists(run.resolve("clusters")));

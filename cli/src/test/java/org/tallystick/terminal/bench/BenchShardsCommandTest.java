@@ -17,7 +17,7 @@ import org.tallystick.terminal.shell.Typed;
 @Tag("process")
 final class BenchShardsCommandTest {
     @Test
-    void shouldJudgeTheRatioOfTwoShardsToOne(@TempDir Path dir) throws IOException {
+    void shouldReportTheRatioOfTwoShardsToOne(@TempDir Path dir) throws IOException {
         StringWriter said = new StringWriter();
         Path out = dir.resolve("run");
         String line = "bench shards --orders 20000 --rounds 2 --warm-up 0 --idle-seconds 1 --out " + out;
@@ -26,7 +26,7 @@ final class BenchShardsCommandTest {
 
         assertEquals(ExitCodes.DONE, exitCode, said::toString);
         BenchRun.Value ratio = BenchRun.read(out).figures().stream()
-                .filter(each -> each.target() != null)
+                .filter(each -> "<=".equals(each.relation()))
                 .findFirst()
                 .orElseThrow();
         assertEquals("processor time of two shards to one", ratio.name());

@@ -71,7 +71,7 @@ public record AgeBenchmark(ClusterTerms terms, long young, long old, String main
             }
             ages.get(1).forEach((name, readings) -> {
                 for (int i = 0; i < readings.readings().size(); i++) {
-                    notes.figure("old to young: " + name, "ratio")
+                    notes.cost("old to young: " + name, "ratio")
                             .add(readings.readings().get(i)
                                     / ages.get(0).get(name).readings().get(i));
                 }

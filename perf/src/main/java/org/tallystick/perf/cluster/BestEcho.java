@@ -13,11 +13,12 @@ import org.tallystick.node.Threading;
 import org.tallystick.perf.echo.EchoSizes;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
-import org.tallystick.perf.rig.Goal;
 import org.tallystick.perf.rig.Spread;
 
 /** The echo at its fastest threading, so that a slow default threading cannot improve the exchange's ratio. */
 final class BestEcho {
+    static final String RATIO = "throughput with the feed keeping up, to the echo at its best threading";
+
     private static final List<Threading> THREADINGS = List.of(Threading.AUTO, Threading.LOCAL, Threading.QUIET);
 
     /** A trial is noisy, so the rounds decide about a threading that reaches this share of the default's rate. */
@@ -53,8 +54,7 @@ final class BestEcho {
                     notes.details().put("best_echo_threading", nameOf(best));
                     for (BenchRun.Series echo : rounds(notes, best)) {
                         if (rates.containsKey(echo.round())) {
-                            notes.figure(Goal.TO_BEST_ECHO, "ratio")
-                                    .add(rates.get(echo.round()) / echo.achievedPerSecond());
+                            notes.gain(RATIO, "ratio").add(rates.get(echo.round()) / echo.achievedPerSecond());
                         }
                     }
                 });

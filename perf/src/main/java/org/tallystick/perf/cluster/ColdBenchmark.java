@@ -94,7 +94,7 @@ public record ColdBenchmark(ClusterTerms terms, Duration window, Duration settle
         double laterNs = later.getValueAtPercentile(50);
         notes.figure("first p50 after " + occasion, "ns").add(firstNs);
         notes.figure("later p50 after " + occasion, "ns").add(laterNs);
-        notes.figure("first to later p50 after " + occasion, "ratio").add(firstNs / laterNs);
+        notes.cost("first to later p50 after " + occasion, "ratio").add(firstNs / laterNs);
         notes.row(
                 "%d|%s|%.2f|%.2f|%,.1f|%,.1f",
                 round,

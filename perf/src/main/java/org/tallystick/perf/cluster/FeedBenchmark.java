@@ -62,7 +62,7 @@ public record FeedBenchmark(ClusterTerms terms, Duration warmUp, Duration steady
         notes.figure("baseline: " + OWN_REPORT + ", p50 of its best round", "ns")
                 .add(bestNs);
         for (double ownNs : notes.figure(OWN_REPORT + ", p50", "ns").readings()) {
-            notes.figure("p50 of the own report to baseline", "ratio").add(ownNs / bestNs);
+            notes.cost("p50 of the own report to baseline", "ratio").add(ownNs / bestNs);
         }
     }
 
@@ -159,8 +159,8 @@ public record FeedBenchmark(ClusterTerms terms, Duration warmUp, Duration steady
             double ownNs = note(notes, OWN_REPORT, result.fromLog());
             double feedNs = note(notes, "to a reader of the public feed", reader.ages.getIntervalHistogram());
             double socketNs = note(notes, "to a reader of the WebSocket", socket.takeTradeAges());
-            notes.figure("p50 of the public feed to the own report", "ratio").add(feedNs / ownNs);
-            notes.figure("p50 of the WebSocket to the own report", "ratio").add(socketNs / ownNs);
+            notes.cost("p50 of the public feed to the own report", "ratio").add(feedNs / ownNs);
+            notes.cost("p50 of the WebSocket to the own report", "ratio").add(socketNs / ownNs);
             notes.sample();
         }
     }

@@ -26,7 +26,7 @@ public record IdleBenchmark(RigTerms terms) implements Benchmark {
             contest.addAll(Threading.QUIET);
             contest.turns((entrant, round) -> {
                 DoubleSummaryStatistics shares = measure(entrant, round == 1 ? FIRST_SETTLE_NS : SETTLE_NS);
-                notes.figure(entrant.name + ": share of a core, of the node that takes most", "share")
+                notes.cost(entrant.name + ": share of a core, of the node that takes most", "share")
                         .add(shares.getMax());
                 means(notes, entrant.name).add(shares.getAverage());
             });
@@ -45,7 +45,7 @@ public record IdleBenchmark(RigTerms terms) implements Benchmark {
         List<Double> ours = means(notes, BenchRun.EXCHANGE).readings();
         List<Double> theirs = means(notes, other).readings();
         for (int i = 0; i < ours.size(); i++) {
-            notes.figure(BenchRun.PROCESSOR_TIME + " of " + BenchRun.EXCHANGE + " to " + other, "ratio")
+            notes.cost(BenchRun.PROCESSOR_TIME + " of " + BenchRun.EXCHANGE + " to " + other, "ratio")
                     .add(ours.get(i) / theirs.get(i));
         }
     }

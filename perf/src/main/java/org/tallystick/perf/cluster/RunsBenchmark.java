@@ -150,7 +150,7 @@ public record RunsBenchmark(ClusterTerms terms, List<Long> positions, int rounds
                     }
                     notes.figure(of("longest pause of a snapshot"), "ms").set(venue.longestPauseMs);
                     notes.figure(of("longest garbage collection"), "ms").set(collections.longestMs());
-                    notes.figure(of("elections in all rounds"), "elections").set(venue.settle() - firstTerm);
+                    notes.cost(of("elections in all rounds"), "elections").set(venue.settle() - firstTerm);
                 }
             }
         }

@@ -47,7 +47,7 @@ public record SealBenchmark(MixChoice mix, long commands, int rounds) implements
                 double sealSeconds = (sealedNs - replayedNs) / 1e9;
                 notes.figure("events replayed a second", "1/s").add(events / replaySeconds);
                 notes.figure("events sealed a second", "1/s").add(events / sealSeconds);
-                notes.figure("sealing to replay", "ratio").add(replaySeconds / sealSeconds);
+                notes.gain("sealing to replay", "ratio").add(replaySeconds / sealSeconds);
             }
         }
     }

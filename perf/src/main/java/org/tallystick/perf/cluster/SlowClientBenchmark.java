@@ -93,8 +93,11 @@ public record SlowClientBenchmark(ClusterTerms terms, long roundNs) implements B
                     .filter(each -> each.name().equals(series))
                     .mapToDouble(each -> each.percentilesNs().getOrDefault(percentile, 0L))
                     .toArray();
-            String key = percentile.equals("100") ? "greatest_ns" : "p" + percentile + "_ns";
-            details.put(key, Math.round(Spread.of(timesNs).median()));
+            Spread spread = Spread.of(timesNs);
+            boolean isGreatest = percentile.equals("100");
+            details.put(
+                    isGreatest ? "greatest_ns" : "p" + percentile + "_ns",
+                    Math.round(isGreatest ? spread.max() : spread.median()));
         }
     }
 

@@ -48,7 +48,7 @@ public record StartBenchmark(Path launcher, int rounds) implements Benchmark {
                     } else {
                         notes.figure("a bare JVM", "ms").add(bareMs);
                         notes.figure(name, "ms").add(ownMs);
-                        notes.figure(name + " to a bare JVM", "ratio").add(ownMs / bareMs);
+                        notes.cost(name + " to a bare JVM", "ratio").add(ownMs / bareMs);
                     }
                 }
             }

@@ -144,7 +144,7 @@ public record BinaryBenchmark(ClusterTerms terms, Duration warmUp, Duration stea
             double relayNs = medianNs(notes, RELAY, i) - medianNs(notes, ECHO, i);
             notes.figure("p50 that the gateway adds", "ns").add(gatewayNs);
             notes.figure("p50 that the bare relay adds", "ns").add(relayNs);
-            notes.figure("added p50 of the gateway to the bare relay", "ratio")
+            notes.cost("added p50 of the gateway to the bare relay", "ratio")
                     .add(relayNs > 0 ? gatewayNs / relayNs : Double.NaN);
         }
         for (String other : List.of(DIRECT, FIX)) {

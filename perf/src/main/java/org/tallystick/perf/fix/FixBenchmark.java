@@ -129,7 +129,7 @@ public record FixBenchmark(
             turns.warm(many.get(0), round(0).lasting(Duration.ZERO, warmUp.dividedBy(2)), Turns.WINDOW);
             for (int i = 1; i <= terms.rounds(); i++) {
                 turns.take("with many sessions", many, i, round(0), terms.rounds());
-                notes.figure("sessions with fills in a round", "sessions").add(client.sessionsWithFills());
+                notes.gain("sessions with fills in a round", "sessions").add(client.sessionsWithFills());
                 turns.take("with many sessions", many, i, round(terms.ratePerSecond()), terms.rounds());
             }
             notes.figure("gateway: own memory in the end", "MiB").add(gateway.ownBytes() >> 20);

@@ -46,11 +46,9 @@ public final class BenchReport {
             "engine");
 
     private final Suite suite;
-    private final Verdicts verdicts;
 
     private BenchReport(Suite suite) {
         this.suite = suite;
-        verdicts = new Verdicts(suite);
     }
 
     /** Reads the run in a folder, or those in its subfolders. */
@@ -66,7 +64,10 @@ public final class BenchReport {
 
     /** Writes the page, {@code report.md} and its charts; the folder is made where it is missing. */
     public void writeTo(Path folder) throws IOException {
-        String html = sections("plots").stream().map(Section::html).collect(Collectors.joining());
+        String html = sections("plots").stream()
+                .filter(section -> !section.blocks().isEmpty())
+                .map(Section::html)
+                .collect(Collectors.joining());
         WholeFile.write(folder.resolve(PAGE), Block.page("Tallystick benchmarks", html));
         writeMarkdown(folder.resolve("report.md"), whole("plots"), "plots");
     }
@@ -105,7 +106,7 @@ public final class BenchReport {
         }
         if (filled.isEmpty()) {
             throw new IOException(file + " has no part that is generated: between lines such as"
-                    + " '<!-- generated: verdicts -->' and '" + END + "'");
+                    + " '<!-- generated: conditions -->' and '" + END + "'");
         }
         WholeFile.write(file, part.appendTail(filled));
         for (Section section : sections.values()) {
@@ -120,19 +121,11 @@ public final class BenchReport {
 
     private List<Section> sections(String plots) {
         List<Section> sections = new ArrayList<>();
-        sections.add(new Section("verdicts", "Verdicts")
-                .items(List.of(
-                        verdicts.summary(),
-                        "A target is met or missed only if the 95 % confidence interval lies on one side of it."))
-                .table(verdicts.rows));
         sections.add(conditions());
+        // A Markdown page may ask for a benchmark that did not run.
         List<String> benches = new ArrayList<>(BENCHES);
         suite.runs().stream().map(each -> each.run().bench()).forEach(benches::add);
         benches.stream().distinct().forEach(bench -> sections.add(section(bench, plots)));
-        sections.add(new Section("not-measured", "Not measured")
-                .items(verdicts.with(Verdicts.NOT_MEASURED).stream()
-                        .map(row -> row.get(0) + " (" + row.get(1) + "): wanted " + row.get(2))
-                        .toList()));
         sections.add(repeat());
         sections.add(new Section("files", "Raw files").items(missing()).table(files()));
         return sections;
@@ -207,30 +200,11 @@ public final class BenchReport {
         }
     }
 
-    /** How many targets were met, missed, undecided and not measured, in a line. */
-    public String summary() {
-        return verdicts.summary();
-    }
-
-    /** Headings, then a row for each target. */
-    public List<List<String>> verdicts() {
-        return verdicts.rows;
-    }
-
-    /** Targets that were missed or are undecided, a line for each. */
-    public List<String> missed() {
-        return verdicts.with(Verdicts.MISSED, Verdicts.UNDECIDED, Verdicts.FAIL).stream()
-                .map(row -> row.get(Verdicts.VERDICT) + ": " + row.get(0) + ", " + row.get(1) + ": wanted " + row.get(2)
-                        + ", was " + row.get(3) + (row.get(5).isEmpty() ? "" : " (" + row.get(5) + ")"))
-                .toList();
-    }
-
-    /** Names of the runs that leave a target undecided. */
-    public List<String> undecided() {
-        return verdicts.with(Verdicts.UNDECIDED).stream()
-                .map(row -> row.get(1))
-                .distinct()
-                .toList();
+    /** The runs by the names of their folders, in the order of the report. */
+    public Map<String, BenchRun> runs() {
+        Map<String, BenchRun> runs = new LinkedHashMap<>();
+        suite.runs().forEach(each -> runs.put(each.id(), each.run()));
+        return runs;
     }
 
     /** Runs that could not be read, with the reasons. */

@@ -31,15 +31,15 @@ final class Charts {
     }
 
     private static Chart roundTrips(List<Suite.Measured> runs) {
-        Chart chart = chart("Round trips by percentile, medians of the rounds", "ns", true);
+        Chart chart = chart("Round trips by percentile, medians of the rounds, and the greatest of all", "ns", true);
         for (int i = 0; i < RunTables.PERCENTILES.size(); i++) {
             String percentile = RunTables.PERCENTILES.get(i);
             chart.tick(i, percentile.equals("100") ? "greatest" : "p" + percentile);
             for (Suite.Measured run : runs) {
                 for (Rounds rounds : Rounds.of(run.run())) {
-                    Spread timesNs = rounds.percentileNs(percentile);
-                    if (timesNs.isKnown()) {
-                        chart.point(rounds.name() + ", " + run.id(), i, timesNs.median());
+                    double timeNs = rounds.summaryNs(percentile);
+                    if (!Double.isNaN(timeNs)) {
+                        chart.point(rounds.name() + ", " + run.id(), i, timeNs);
                     }
                 }
             }

@@ -38,6 +38,12 @@ record Rounds(String name, long rate, List<BenchRun.Series> all) {
                 .toArray());
     }
 
+    /** The median of the rounds at a percentile, or at 100 the greatest round trip of them all. */
+    double summaryNs(String percentile) {
+        Spread timesNs = percentileNs(percentile);
+        return "100".equals(percentile) ? timesNs.max() : timesNs.median();
+    }
+
     Spread achievedPerSecond() {
         return Spread.of(
                 good().stream().mapToDouble(BenchRun.Series::achievedPerSecond).toArray());

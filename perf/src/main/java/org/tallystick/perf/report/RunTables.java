@@ -3,13 +3,10 @@ package org.tallystick.perf.report;
 import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.perf.rig.BenchRun;
-import org.tallystick.perf.rig.Spread;
 
 /** Tables of a run's figures, as rows of text of which the first has the headings. */
 public final class RunTables {
     static final List<String> PERCENTILES = List.of("50", "90", "99", "99.9", "99.99", "100");
-
-    static final String INTERVAL = "95 % interval";
 
     private RunTables() {}
 
@@ -26,8 +23,10 @@ public final class RunTables {
             row.add(good == all ? "" + all : good + " of " + all);
             row.add(Units.value(rounds.achievedPerSecond().median(), "1/s"));
             for (String percentile : PERCENTILES) {
-                Spread timesNs = rounds.percentileNs(percentile);
-                row.add(rounds.hasEnoughFor(percentile) ? Units.value(timesNs.median(), "ns") : Units.UNKNOWN);
+                row.add(
+                        rounds.hasEnoughFor(percentile)
+                                ? Units.value(rounds.summaryNs(percentile), "ns")
+                                : Units.UNKNOWN);
             }
             row.add(Units.value(rounds.processorNs().median(), "ns"));
             rows.add(row);
@@ -35,27 +34,17 @@ public final class RunTables {
         return rows;
     }
 
-    /** A row for each ratio and each single figure, with its target. */
+    /** A row for each ratio and each single figure. */
     public static List<List<String>> figures(BenchRun run) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("figure", "median", "range", INTERVAL, "wanted", "verdict"));
+        rows.add(List.of("figure", "median", "range", "95 % interval"));
         for (BenchRun.Value value : run.figures()) {
             rows.add(List.of(
                     value.name(),
                     Units.value(value.value(), value.unit()),
                     Units.range(value.spread(), value.unit()),
-                    Units.interval(value),
-                    wanted(value),
-                    verdict(value)));
+                    Units.interval(value)));
         }
         return rows;
-    }
-
-    static String wanted(BenchRun.Value value) {
-        return value.target() == null ? "" : value.relation() + " " + Units.value(value.target(), value.unit());
-    }
-
-    static String verdict(BenchRun.Value value) {
-        return value.target() == null ? "" : value.verdict().toString();
     }
 }

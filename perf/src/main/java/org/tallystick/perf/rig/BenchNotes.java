@@ -115,7 +115,17 @@ public final class BenchNotes {
 
     /** The figure of this name, to which readings can be added. */
     public Readings figure(String name, String unit) {
-        return figures.computeIfAbsent(name, key -> new Readings(unit));
+        return figures.computeIfAbsent(name, key -> new Readings(unit, null, new ArrayList<>()));
+    }
+
+    /** The same for a figure of which less is better, where its unit does not tell a comparison so. */
+    public Readings cost(String name, String unit) {
+        return figures.computeIfAbsent(name, key -> new Readings(unit, "<=", new ArrayList<>()));
+    }
+
+    /** The same for a figure of which more is better. */
+    public Readings gain(String name, String unit) {
+        return figures.computeIfAbsent(name, key -> new Readings(unit, ">=", new ArrayList<>()));
     }
 
     /** The rounds so far. */
@@ -232,26 +242,9 @@ public final class BenchNotes {
             }
         }
         if (Spread.of(readings).isKnown()) {
-            BenchRun.Value value = judged(what + " of " + of + " to " + to, "ratio", readings);
-            ratios.add(new BenchRun.Ratio(
-                    of,
-                    to,
-                    what,
-                    value.value(),
-                    value.min(),
-                    value.max(),
-                    value.interval(),
-                    value.target(),
-                    value.isMet()));
+            BenchRun.Value value = BenchRun.Value.of(what, "ratio", readings, null);
+            ratios.add(new BenchRun.Ratio(of, to, what, value.value(), value.min(), value.max(), value.interval()));
         }
-    }
-
-    private BenchRun.Value judged(String name, String unit, List<Double> readings) {
-        Goal goal = Goal.ALL.stream()
-                .filter(each -> each.isFor(bench, topology, durability, series) && each.isAbout(name))
-                .findFirst()
-                .orElse(null);
-        return BenchRun.Value.of(name, unit, readings, goal);
     }
 
     private Optional<BenchRun.Series> beside(BenchRun.Series mine, String name) {
@@ -263,18 +256,18 @@ public final class BenchNotes {
                 .findFirst();
     }
 
-    /** The figures that have readings, judged by the project's goals. */
+    /** The figures that have readings. */
     public List<BenchRun.Value> values() {
         List<BenchRun.Value> values = new ArrayList<>();
         figures.forEach((name, readings) -> {
             if (readings.spread().isKnown()) {
-                values.add(judged(name, readings.unit(), readings.readings()));
+                values.add(BenchRun.Value.of(name, readings.unit(), readings.readings(), readings.relation()));
             }
         });
         return values;
     }
 
-    /** The run as it is now, judged by the project's goals, and written to the folder. */
+    /** The run as it is now, also written to the folder. */
     public BenchRun finish() throws IOException {
         Spread during = Spread.of(loads);
         ThisMachine.Source source = ThisMachine.source();
@@ -373,10 +366,7 @@ public final class BenchNotes {
     }
 
     /** Readings of one figure. */
-    public record Readings(String unit, List<Double> readings) {
-        Readings(String unit) {
-            this(unit, new ArrayList<>());
-        }
+    public record Readings(String unit, String relation, List<Double> readings) {
 
         public void add(double reading) {
             readings.add(reading);

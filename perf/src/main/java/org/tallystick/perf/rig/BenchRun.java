@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.tallystick.node.storage.WholeFile;
 
 /**
- * A run of a benchmark, as {@code run.json} in its folder has it. Figures that are not known or have no target are null; the
+ * A run of a benchmark, as {@code run.json} in its folder has it. Figures that are not known are null; the
  * topology is {@code embedded}, the number of node processes, or empty.
  */
 public record BenchRun(
@@ -116,16 +116,7 @@ public record BenchRun(
     }
 
     /** A figure of one participant divided by that of another in the same round: {@code p50}, {@code throughput}. */
-    public record Ratio(
-            String of,
-            String to,
-            String what,
-            double median,
-            Double min,
-            Double max,
-            Interval interval,
-            Double target,
-            @JsonProperty("met") Boolean isMet) {
+    public record Ratio(String of, String to, String what, double median, Double min, Double max, Interval interval) {
         /** Name of the ratio among the figures of the run. */
         public String name() {
             return what + " of " + of + " to " + to;
@@ -133,43 +124,25 @@ public record BenchRun(
     }
 
     /**
-     * A single figure, or the median of several; {@code relation} to the target is {@code <=} or {@code >=}. With a target, an
-     * {@code isMet} of null means undecided.
+     * A single figure, or the median of several. {@code relation} is {@code <=} if less is better, {@code >=} if more is, and
+     * null if the unit decides.
      */
     public record Value(
-            String name,
-            String unit,
-            double value,
-            Double min,
-            Double max,
-            Interval interval,
-            Double target,
-            String relation,
-            @JsonProperty("met") Boolean isMet) {
+            String name, String unit, double value, Double min, Double max, Interval interval, String relation) {
         public Spread spread() {
             return min == null || max == null ? Spread.of(value) : new Spread(min, value, max, 2);
         }
 
-        /** Of a figure that has a target. */
-        public Verdict verdict() {
-            return Verdict.of(isMet);
-        }
-
-        /** The median of readings beside its goal, which may be null. */
-        static Value of(String name, String unit, List<Double> readings, Goal goal) {
+        static Value of(String name, String unit, List<Double> readings, String relation) {
             Spread spread = Spread.of(readings);
-            Interval interval = Interval.of(readings).orElse(null);
-            Verdict verdict = goal == null ? Verdict.UNDECIDED : goal.judge(spread.median(), interval);
             return new Value(
                     name,
                     unit,
                     spread.median(),
                     spread.isRange() ? spread.min() : null,
                     spread.isRange() ? spread.max() : null,
-                    interval,
-                    goal == null ? null : goal.target(),
-                    goal == null ? null : goal.isMost() ? "<=" : ">=",
-                    verdict == Verdict.UNDECIDED ? null : verdict == Verdict.MET);
+                    Interval.of(readings).orElse(null),
+                    relation);
         }
     }
 
@@ -212,19 +185,10 @@ public record BenchRun(
                     ratio.min,
                     ratio.max,
                     ratio.interval,
-                    ratio.target,
-                    ratio.what.equals(THROUGHPUT) ? ">=" : "<=",
-                    ratio.isMet));
+                    ratio.what.equals(THROUGHPUT) ? ">=" : "<="));
         }
         figures.addAll(isQuotable() ? values : List.of());
         return figures;
-    }
-
-    /** How many figures with a target have this verdict. */
-    public long count(Verdict verdict) {
-        return figures().stream()
-                .filter(each -> each.target != null && each.verdict() == verdict)
-                .count();
     }
 
     /** Failed rounds with their reasons. */

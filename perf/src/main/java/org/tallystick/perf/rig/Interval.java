@@ -26,7 +26,7 @@ public record Interval(double low, double high) {
         }
         double least = values[0];
         if (least == values[values.length - 1]) {
-            // Rounding must not move an exact figure off its target.
+            // Rounding must not move an exact figure.
             return Optional.of(new Interval(least, least));
         }
         if (least > 0) {

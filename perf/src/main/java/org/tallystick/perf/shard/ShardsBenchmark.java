@@ -58,7 +58,7 @@ public record ShardsBenchmark(ClusterTerms terms, int orders, int inFlight, int 
             notes.figure(NAMES.get(i) + ": of that, in the nodes", "ns").add((double) costs[i].nodesNs() / orders);
             notes.figure(NAMES.get(i) + ": orders a second", "1/s").add(orders * 1e9 / costs[i].elapsedNs());
         }
-        notes.figure(BenchRun.PROCESSOR_TIME + " of two shards to one", "ratio")
+        notes.cost(BenchRun.PROCESSOR_TIME + " of two shards to one", "ratio")
                 .add((double) costs[1].totalNs() / costs[0].totalNs());
     }
 }

@@ -23,7 +23,7 @@ public final class Suites {
             failover-3-disk 20 bench failover --nodes 3 --durability disk --runs 1
             """;
 
-    /** All targets but those of FIX. On two cores a follower may wait for its turn for longer than the default heartbeat timeout. */
+    /** Nodes and engine, without gateways. On two cores a follower may wait for its turn for longer than the default heartbeat timeout. */
     private static final String FULL = """
             defaults 270 bench defaults --rounds 6
             rtt-3 300 bench rtt --nodes 3 --rate 10000 --rounds 9 --seconds 5 --warm-up 1 --heartbeat 1s
@@ -60,7 +60,7 @@ public final class Suites {
             flood-3 170 bench flood --nodes 3 --rounds 9 --heartbeat 1s
             """;
 
-    /** The steps in which a baseline has a target, with the seconds that its turns add. */
+    /** The steps in which a baseline takes turns, with the seconds that its turns add. */
     private static final Map<String, Integer> BASELINE_SECONDS =
             Map.of("rtt-3", 105, "throughput-3", 110, "idle-3", 85);
 

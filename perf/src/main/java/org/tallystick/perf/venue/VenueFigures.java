@@ -14,6 +14,7 @@ import org.tallystick.perf.report.Units;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.RoundResult;
+import org.tallystick.perf.rig.Spread;
 
 /** Turns the rounds of all venues into the figures of a run. A round that fails adds only its reasons. */
 final class VenueFigures {
@@ -116,14 +117,14 @@ final class VenueFigures {
                 at(result.ratePerSecond()),
                 result.answered(),
                 offered));
-        notes.figure(burst + ": unanswered", "commands").add(offered - result.answered());
+        notes.cost(burst + ": unanswered", "commands").add(offered - result.answered());
         notes.figure(burst + ": answered", "1/s").add(result.achievedPerSecond());
         for (int percentile : List.of(50, 99)) {
             notes.figure(burst + ": p" + percentile, "ns").add(result.times().getValueAtPercentile(percentile));
         }
         if (customer != null) {
-            notes.figure(burst + ": HTTP gateway not ready", "probes").add(customer.unready);
-            notes.figure(burst + ": HTTP orders that failed", "orders").add(customer.failedOrders);
+            notes.cost(burst + ": HTTP gateway not ready", "probes").add(customer.unready);
+            notes.cost(burst + ": HTTP orders that failed", "orders").add(customer.failedOrders);
             notes.figure(burst + ": slowest HTTP order", "ns").add(customer.slowestOrderNs);
             remark(burst + ": " + customer.attempts + " probes and orders by HTTP"
                     + (customer.firstFailure == null ? "" : "; the first failure was " + customer.firstFailure));
@@ -152,17 +153,23 @@ final class VenueFigures {
             ratio(NODES, BASELINE, rate, round -> round.cpuNs(true));
             ratio(OTHERS, BASELINE, rate, round -> round.cpuNs(false));
         }
-        notes.row("median of the rounds|%s", COLUMNS.stream().map(Column::name).collect(Collectors.joining("|")));
+        notes.row(
+                "median of the rounds, or the greatest|%s",
+                COLUMNS.stream().map(Column::name).collect(Collectors.joining("|")));
         for (String row : partRows) {
             notes.row(
                     "%s|%s",
                     row,
                     COLUMNS.stream()
-                            .map(column ->
-                                    Units.value(figure(row, column).spread().median(), column.unit))
+                            .map(column -> Units.value(summary(row, column), column.unit))
                             .collect(Collectors.joining("|")));
         }
         notes.details().putPOJO("series", notes.series()).putPOJO("values", notes.values());
+    }
+
+    private double summary(String row, Column column) {
+        Spread rounds = figure(row, column).spread();
+        return column.name.startsWith("greatest") ? rounds.max() : rounds.median();
     }
 
     private void ratio(String what, String other, long rate, ToDoubleFunction<VenueRound> figure) {
@@ -170,7 +177,7 @@ final class VenueFigures {
             VenueRound ours = goodRounds.get(new Key(BenchRun.EXCHANGE, number, rate));
             VenueRound theirs = goodRounds.get(new Key(other, number, rate));
             if (ours != null && theirs != null) {
-                notes.figure(what + ", " + BenchRun.EXCHANGE + " to " + other + at(rate), RATIO)
+                notes.cost(what + ", " + BenchRun.EXCHANGE + " to " + other + at(rate), RATIO)
                         .add(figure.applyAsDouble(ours) / figure.applyAsDouble(theirs));
             }
         }

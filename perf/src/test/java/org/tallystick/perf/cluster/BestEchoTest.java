@@ -9,9 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
-import org.tallystick.perf.rig.Goal;
 import org.tallystick.perf.rig.RoundResult;
-import org.tallystick.perf.rig.Verdict;
 
 @Tag("process")
 final class BestEchoTest {
@@ -25,9 +23,9 @@ final class BestEchoTest {
 
         BestEcho.noteRatio(notes, Map.of(1, 100.0, 3, 300.0));
 
-        BenchRun.Value ratio = TinyRuns.value(notes.finish(), Goal.TO_BEST_ECHO);
+        BenchRun.Value ratio = TinyRuns.value(notes.finish(), BestEcho.RATIO);
         assertEquals(0.5, ratio.value());
-        assertEquals(Verdict.MISSED, ratio.verdict());
+        assertEquals(">=", ratio.relation());
         assertEquals("local", notes.details().get("best_echo_threading").asText());
     }
 

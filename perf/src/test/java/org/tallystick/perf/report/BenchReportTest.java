@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.flow.report.Block;
+import org.tallystick.perf.rig.BenchRun;
 import org.xml.sax.InputSource;
 
 /** The report of a suite in which some runs are good, some have failed rounds, and one cannot be read. */
@@ -30,22 +31,27 @@ final class BenchReportTest {
                 Path.of(BenchReportTest.class.getResource("suite").toURI()));
     }
 
-    private static String verdict(String target, String run) {
-        return report.verdicts().stream()
-                .filter(row -> row.get(0).equals(target) && row.get(1).startsWith(run))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError(report.verdicts().toString()))
-                .get(Verdicts.VERDICT);
+    @Test
+    void shouldShowOnlyWhatWasMeasuredOfRunsThatWereSavedWithTargets() throws Exception {
+        report.writeTo(dir);
+
+        for (String file : List.of("index.html", "report.md")) {
+            String text = Files.readString(dir.resolve(file));
+            assertTrue(text.contains("p50 of tallystick to echo"), file);
+            assertFalse(text.matches("(?is).*\\b(met|missed|wanted|targets|not measured|Benchmark flood)\\b.*"), text);
+        }
     }
 
     @Test
-    void shouldJudgeEachTargetAndNameThoseThatWereNotMeasured() {
-        assertEquals("met", verdict("p50 of tallystick to echo", "rtt-3-memory"));
-        assertEquals("missed", verdict("restore, 1,000,000 orders", "snapshot-1-memory"));
-        assertEquals("not measured", verdict("throughput of tallystick to baseline", "throughput"));
-        assertTrue(
-                report.summary().matches("\\d+ of \\d+ targets met, \\d+ missed, 0 undecided, \\d+ not measured\\."));
-        assertTrue(report.missed().get(0).startsWith("missed: "), () -> "" + report.missed());
+    void shouldCallTheGreatestOfAllRoundsTheGreatest() throws Exception {
+        String round = "{\"verdict\": \"ok\", \"answered\": 100, \"percentilesNs\": {\"50\": %d, \"100\": %d}}";
+        String rounds = String.join(",", round.formatted(1, 10), round.formatted(9, 900), round.formatted(2, 20));
+        Files.writeString(dir.resolve(BenchRun.FILE), "{\"format\": 1, \"series\": [" + rounds + "]}");
+
+        List<List<String>> table = RunTables.series(BenchRun.read(dir));
+
+        assertEquals("2 ns", table.get(1).get(table.get(0).indexOf("p50")));
+        assertEquals("900 ns", table.get(1).get(table.get(0).indexOf("greatest")));
     }
 
     @Test

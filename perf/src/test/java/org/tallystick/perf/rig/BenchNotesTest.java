@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
 
-/** What a benchmark notes: ratios of rounds that count, targets, and files that are read as they were written. */
+/** What a benchmark notes: ratios of rounds that count, and files that are read as they were written. */
 @Tag("process")
 final class BenchNotesTest {
     @TempDir
@@ -45,7 +45,7 @@ final class BenchNotesTest {
     }
 
     @Test
-    void shouldJudgeTheRatiosOfEachRound() throws Exception {
+    void shouldDivideTheFiguresOfEachRound() throws Exception {
         BenchNotes notes = begin();
         for (int i = 1; i <= 3; i++) {
             notes.round("tallystick", i, round(10_000, 100 + 10 * i, 0));
@@ -57,14 +57,12 @@ final class BenchNotesTest {
         assertEquals(1.2, ratio.median(), 0.01);
         assertEquals(1.1, ratio.min(), 0.01);
         assertEquals(1.3, ratio.max(), 0.01);
-        assertEquals(1.15, ratio.target());
         assertEquals(0.97, ratio.interval().low(), 0.01);
         assertEquals(1.47, ratio.interval().high(), 0.01);
-        assertNull(ratio.isMet(), "the interval holds the target");
     }
 
     @Test
-    void shouldGiveEachEchoItsOwnTarget() throws Exception {
+    void shouldGiveEachEchoItsOwnRatio() throws Exception {
         BenchNotes notes = BenchNotes.begin("throughput", null).nodes("3", Durability.MEMORY, Threading.LOCAL);
         notes.round("tallystick", 1, round(100, 7, 0), 3000.0);
         for (String echo : List.of("echo", "echo+record", "echo+bundles", "echo+bundles+record")) {
@@ -75,10 +73,7 @@ final class BenchNotesTest {
 
         List<BenchRun.Ratio> ratios = notes.finish().ratios();
 
-        assertEquals(2.0, ratios.get(0).target());
-        assertNull(ratios.get(1).target());
-        assertEquals(0.3, ratios.get(2).target());
-        assertEquals(0.3, ratios.get(3).target());
+        assertEquals("echo+bundles+record", ratios.get(3).to());
         assertEquals(0.5, ratios.get(4).median());
     }
 
@@ -96,7 +91,6 @@ final class BenchNotesTest {
         assertEquals("p99", ratio.what());
         assertEquals(3, ratio.median(), 0.01);
         assertNull(ratio.min(), "one round has no range");
-        assertNull(ratio.target(), "the target is for another rate");
     }
 
     @Test
@@ -119,10 +113,8 @@ final class BenchNotesTest {
         BenchRun run = notes.finish();
 
         assertEquals(run, BenchRun.read(dir));
-        assertEquals(1, run.count(Verdict.MET));
-        assertEquals(0, run.count(Verdict.UNDECIDED));
         String json = Files.readString(dir.resolve("run.json"));
-        assertTrue(json.contains("\"dirty\" : ") && json.contains("\"met\" : true"), json);
+        assertTrue(json.contains("\"dirty\" : ") && !json.contains("\"met\"") && !json.contains("\"target\""), json);
     }
 
     @Test

@@ -3,17 +3,15 @@ package org.tallystick.perf.rig;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.testing.Seeded;
 
-/** Confidence intervals, and the verdicts that follow from them. */
+/** Confidence intervals. */
 final class IntervalTest {
     private static final int TRIALS = 10_000;
 
@@ -46,33 +44,5 @@ final class IntervalTest {
     void shouldNeedTwoReadingsThatCount() {
         assertTrue(
                 Interval.of(List.of(1.0, Double.NaN, Double.POSITIVE_INFINITY)).isEmpty());
-    }
-
-    @ParameterizedTest(name = "{0} {1}: {2} is {3}")
-    @CsvSource({
-        "<=, 1.15, 0.05 0.47 3.79, UNDECIDED",
-        "<=, 1.15, 1.0 1.02 1.04, MET",
-        "<=, 1.15, 1.3 1.32 1.34, MISSED",
-        "<=, 1.15, 1.1 1.2 1.3, UNDECIDED",
-        "<=, 1.15, 0.1, UNDECIDED",
-        ">=, 2, 2.9 3.0 3.1, MET",
-        ">=, 2, 0.9 1.0 1.1, MISSED",
-        ">=, 2, 2.1 4.0, UNDECIDED",
-        "<=, 250, 250 250 250, MET",
-        "<=, 0, 0 0 0, MET",
-        "<=, 0, 0, MET",
-        "<=, 0, 24, MISSED",
-        "<=, 0, 23 24 25, MISSED",
-        "<=, 0, 0 0 0.1, UNDECIDED",
-        "<=, 50, -3 0 4, MET"
-    })
-    void shouldDecideOnlyWhereTheIntervalLiesOnOneSide(
-            String relation, double target, String readings, Verdict expected) {
-        Goal goal = new Goal("", "", "", 0, "figure", "ratio", "<=".equals(relation), target);
-        List<Double> values =
-                Arrays.stream(readings.split(" ")).map(Double::valueOf).toList();
-
-        assertEquals(
-                expected, BenchRun.Value.of("figure", "ratio", values, goal).verdict());
     }
 }

@@ -64,24 +64,18 @@ final class BenchSuiteTest {
         pretenders.put("snapshot", writes("snapshot", "1", "pause, 1,000,000 orders", 300, 0));
     }
 
-    private String verdict(String target) throws IOException {
-        return BenchReport.read(dir).verdicts().stream()
-                .filter(row -> row.get(0).startsWith(target))
-                .findFirst()
-                .orElseThrow()
-                .get(6);
+    private BenchRun runOf(String step) throws IOException {
+        return BenchReport.read(dir).runs().get(step);
     }
 
     @Test
-    void shouldRunEachStepAndTellWhatCameOfTheTargets() throws Exception {
+    void shouldRunEachStepAndReportItsFigures() throws Exception {
         pretendAll();
 
         assertEquals(new BenchSuite.Outcome(2, 0, 0), run(false, FAILOVER, SNAPSHOT));
 
         assertEquals(List.of("kill", "snapshot"), ran);
-        assertEquals("met", verdict("first answer after the kill"));
-        assertEquals("missed", verdict("pause, 1,000,000 orders"));
-        assertEquals("not measured", verdict("restore, 1,000,000 orders"));
+        assertEquals(300, runOf("snapshot").figures().get(0).min());
         assertTrue(Files.exists(dir.resolve("index.html")));
         assertTrue(Files.exists(dir.resolve("report.md")));
         assertTrue(Files.readString(dir.resolve("report.md"))
@@ -89,13 +83,9 @@ final class BenchSuiteTest {
     }
 
     @Test
-    void shouldShowTheIntervalOfAnUndecidedTargetAndNameItsStep() throws Exception {
+    void shouldShowTheIntervalOfAFigure() throws Exception {
         pretenders.put("kill", writes("failover", "3", "first answer after the kill", 999, 0));
         run(false, FAILOVER);
-        BenchReport report = BenchReport.read(dir);
-
-        assertEquals(List.of("kill"), report.undecided());
-        assertTrue(report.summary().contains(" met, 0 missed, 1 undecided, "), report::summary);
         assertTrue(Files.readString(dir.resolve("index.html")).contains("993 ms … 1.01 s"), "no interval");
         assertEquals(new Step("kill", 50, "bench failover --nodes 3 --runs 5"), FAILOVER.withRounds(5));
     }
@@ -143,7 +133,7 @@ final class BenchSuiteTest {
         assertEquals(new BenchSuite.Outcome(1, 1, 0), run(false, FAILOVER, SNAPSHOT));
 
         assertEquals(List.of("kill", "snapshot"), ran);
-        assertEquals("FAIL", verdict("first answer after the kill"));
+        assertEquals(List.of(), runOf("kill").figures());
         BenchRun.Series failed = BenchRun.read(dir.resolve("kill")).series().get(0);
         assertEquals("FAIL: ended with 1: tally: no port is free", failed.verdict());
     }
@@ -159,7 +149,7 @@ final class BenchSuiteTest {
 
         assertEquals(0, run(false, FAILOVER).failed());
 
-        assertEquals("met", verdict("first answer after the kill"));
+        assertEquals(700, runOf("kill").figures().get(0).min());
     }
 
     @Test
