@@ -18,6 +18,7 @@
   <modules>
     <module>bom</module>
     <module>base</module>
+    <module>metrics</module>
     <module>codecs</module>
     <module>cluster-node</module>
     <module>client</module>
@@ -270,11 +271,6 @@
       <dependency>
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-exposition-textformats</artifactId>
-        <version>${prometheus.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.prometheus</groupId>
-        <artifactId>prometheus-metrics-exporter-httpserver</artifactId>
         <version>${prometheus.version}</version>
       </dependency>
       <dependency>

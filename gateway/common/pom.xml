@@ -11,7 +11,7 @@
   <artifactId>tallystick-gateway-common</artifactId>
 
   <name>tallystick-gateway-common</name>
-  <description>What all servers share: credentials, login limits, TLS, probes and metrics.</description>
+  <description>What all servers share: credentials, login limits, TLS and probes.</description>
 
   <dependencies>
     <dependency>
@@ -19,16 +19,12 @@
       <artifactId>tallystick-client-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.tallystick</groupId>
+      <artifactId>tallystick-metrics</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-model</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

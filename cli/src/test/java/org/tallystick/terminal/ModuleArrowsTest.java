@@ -32,10 +32,14 @@ class ModuleArrowsTest {
     /** From the bottom up. Nothing may use the command line. */
     private static final List<Arrows> MODULES = List.of(
             new Arrows("base", "base", "", ""),
+            new Arrows("metrics", "metrics", "", "io.prometheus"),
             new Arrows("codecs", "codecs", "", ""),
             new Arrows("cluster-node/engine", "engine", "codecs", ""),
             new Arrows(
-                    "cluster-node/node", "node", "codecs engine", "io.aeron com.sun.net.httpserver com.sun.management"),
+                    "cluster-node/node",
+                    "node",
+                    "metrics codecs engine",
+                    "io.aeron com.sun.net.httpserver com.sun.management"),
             new Arrows("client/api", "client-api", "codecs", "io.aeron"),
             new Arrows("client/admin", "admin", "codecs client-api", ""),
             new Arrows("client/embedded", "embedded", "codecs engine node client-api", "io.aeron"),
@@ -52,14 +56,22 @@ class ModuleArrowsTest {
                     "archive-tools",
                     "codecs engine node client-api embedded store",
                     "io.aeron" + JACKSON),
-            new Arrows("gateway/common", "gateway-common", "codecs client-api", "io.prometheus org.slf4j" + JACKSON),
-            new Arrows("gateway/feed", "feed", "codecs client-api gateway-common", ""),
-            new Arrows("gateway/binary", "binary", "codecs client-api gateway-common", "io.aeron io.netty org.slf4j"),
-            new Arrows("gateway/fix", "fix", "codecs client-api gateway-common", "quickfix org.apache.mina org.slf4j"),
+            new Arrows("gateway/common", "gateway-common", "metrics codecs client-api", "org.slf4j" + JACKSON),
+            new Arrows("gateway/feed", "feed", "metrics codecs client-api gateway-common", ""),
+            new Arrows(
+                    "gateway/binary",
+                    "binary",
+                    "metrics codecs client-api gateway-common",
+                    "io.aeron io.netty org.slf4j"),
+            new Arrows(
+                    "gateway/fix",
+                    "fix",
+                    "metrics codecs client-api gateway-common",
+                    "quickfix org.apache.mina org.slf4j"),
             new Arrows(
                     "gateway/http",
                     "gateway",
-                    "codecs client-api admin store gateway-common",
+                    "metrics codecs client-api admin store gateway-common",
                     "org.eclipse.jetty com.sun.management" + JACKSON),
             new Arrows(
                     "perf",
@@ -70,7 +82,7 @@ class ModuleArrowsTest {
             new Arrows(
                     "cli",
                     "terminal",
-                    "codecs engine node client-api embedded flow connector store archive-tools feed gateway fix perf"
+                    "metrics codecs engine node client-api embedded flow connector store archive-tools feed gateway fix perf"
                             + " admin gateway-common binary",
                     "org.HdrHistogram picocli org.jline ch.qos.logback quickfix" + JACKSON));
 

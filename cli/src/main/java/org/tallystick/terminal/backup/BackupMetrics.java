@@ -3,7 +3,7 @@ package org.tallystick.terminal.backup;
 import java.time.Instant;
 import org.tallystick.archive.backup.BackupJob;
 import org.tallystick.archive.backup.Manifest;
-import org.tallystick.gateway.common.Metrics;
+import org.tallystick.metrics.Metrics;
 
 /** A backup's age and size in Prometheus' text format. */
 final class BackupMetrics {

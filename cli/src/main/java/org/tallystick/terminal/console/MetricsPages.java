@@ -21,9 +21,8 @@ import org.tallystick.gateway.common.DiskSpace;
 import org.tallystick.gateway.common.Probes;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.WriteFailures;
-import org.tallystick.node.metrics.MetricsServer;
+import org.tallystick.metrics.Metrics;
 import org.tallystick.node.metrics.PageServer;
-import org.tallystick.node.metrics.PrometheusText;
 import picocli.CommandLine.Option;
 
 /**
@@ -74,7 +73,8 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
         if (address == null) {
             return this;
         }
-        InetSocketAddress socket = checked("--metrics ", this::socketAddress);
+        InetSocketAddress socket =
+                checked("--metrics ", () -> PageServer.address(address, isOpenNetwork, "add --open-network"));
         try {
             server = new PageServer(socket, "metrics")
                     .metrics(() -> metrics.get() + probes.metrics() + diskMetrics())
@@ -88,21 +88,6 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
         }
         url = "http://" + socket.getHostString() + ":" + server.port() + "/metrics";
         return this;
-    }
-
-    private InetSocketAddress socketAddress() {
-        InetSocketAddress socket;
-        try {
-            socket = MetricsServer.socketAddress(address, true);
-        } catch (IllegalStateException e) {
-            throw new IllegalArgumentException(e.getMessage().replaceFirst("^metrics=", ""), e);
-        }
-        if (!isOpenNetwork && !socket.getAddress().isLoopbackAddress()) {
-            throw new IllegalArgumentException(address
-                    + " is not a loopback address: anyone who can reach it can read it. On a"
-                    + " private network, add --open-network");
-        }
-        return socket;
     }
 
     /** Adds a page of the command's own, before the pages are opened. */
@@ -146,9 +131,9 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
 
     private String diskMetrics() {
         DiskSpace space = disk.get();
-        return new PrometheusText()
-                .disk(space.isKnown() ? space.freeBytes() : -1, space.warningBytes())
-                .toString();
+        return Metrics.unnamed()
+                .addDisk(space.isKnown() ? space.freeBytes() : -1, space.warningBytes())
+                .text();
     }
 
     private String warnings() {

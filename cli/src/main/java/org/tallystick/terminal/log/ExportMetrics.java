@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.tallystick.archive.table.ExportCheckpoint;
-import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.common.StreamLag;
+import org.tallystick.metrics.Metrics;
 
 /** How far a running export has written each stream that it follows. Thread-safe. */
 final class ExportMetrics {

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.tallystick.client.relay.ShardRelay;
-import org.tallystick.gateway.common.Metrics;
+import org.tallystick.metrics.Metrics;
 
 /** A relay at one moment, for the threads that serve its pages. */
 record RelayStatus(long timeNs, List<Integer> shards, Map<Integer, String> away, List<ShardRelay.Route> routes) {

@@ -17,7 +17,6 @@ import org.agrona.CloseHelper;
 import org.eclipse.jetty.util.thread.Scheduler;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.Shard;
-import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.common.Probes;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.StreamLag;
@@ -27,6 +26,7 @@ import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.http.Dispatcher;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.market.HistoryLoss;
+import org.tallystick.metrics.Metrics;
 
 /**
  * One gateway: the HTTP API, the WebSocket and the trading page, for a live exchange or a recorded day. Where the exchange

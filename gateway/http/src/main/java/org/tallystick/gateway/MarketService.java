@@ -20,7 +20,6 @@ import org.tallystick.client.internal.EventRecord;
 import org.tallystick.client.internal.NodeEvents;
 import org.tallystick.client.internal.WholeRecord;
 import org.tallystick.codecs.Rules;
-import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.common.StreamLag;
 import org.tallystick.gateway.common.TokenSync;
 import org.tallystick.gateway.door.Allowances;
@@ -57,6 +56,7 @@ import org.tallystick.gateway.market.StreamProbe;
 import org.tallystick.gateway.seal.SealRoutes;
 import org.tallystick.gateway.shard.ServedShard;
 import org.tallystick.gateway.socket.SocketHub;
+import org.tallystick.metrics.Metrics;
 
 /** All that a gateway makes of one history of the exchange: market, keys, store, sessions, sockets and routes. */
 final class MarketService implements AutoCloseable {

@@ -16,7 +16,6 @@ import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.Shard;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.common.StreamLag;
 import org.tallystick.gateway.common.Worker;
 import org.tallystick.gateway.door.Allowances;
@@ -25,6 +24,7 @@ import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.shard.ServedShard;
 import org.tallystick.gateway.shard.ShardRoutes;
 import org.tallystick.gateway.shard.ShardSlot;
+import org.tallystick.metrics.Metrics;
 
 /** Keeps one shard in service, on a thread of its own: waits for it, reads its market, and restarts after a failure. */
 final class ShardKeeper implements AutoCloseable {

@@ -11,10 +11,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.tallystick.client.access.Shard;
-import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.door.Allowances;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.shard.ShardRoutes;
+import org.tallystick.metrics.Metrics;
 
 /** All that a gateway makes of an exchange of shards: a {@link ShardKeeper} for each, and the routes over them. */
 final class ShardedService implements AutoCloseable {

@@ -25,11 +25,11 @@ import org.eclipse.jetty.server.handler.GracefulHandler;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
-import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.common.Probes;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.http.Dispatcher;
+import org.tallystick.metrics.Metrics;
 
 /** Jetty, with a bound on threads, connections and silence. It answers the probes itself. */
 final class WebServer implements AutoCloseable {

@@ -1,10 +1,11 @@
 package org.tallystick.node.metrics;
 
 import io.aeron.AeronCounters;
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.metrics.Metrics;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.counters.TimeMetric;
@@ -13,103 +14,66 @@ import org.tallystick.node.storage.ScrubNote;
 
 /** All metrics of a node as text. */
 record MetricsPage(int memberId, DiskRoom room) {
-    private static final int NANO_DECIMALS = 9;
-
     /** {@code values} are null where the node's parts have not started. */
     String render(CounterValues values, boolean isHealthy, boolean isReady) {
-        PrometheusText text = new PrometheusText(memberId);
-        text.family("healthy", "gauge", "1 while the node runs and nothing has failed.")
-                .sample(isHealthy ? 1 : 0);
-        text.family("ready", "gauge", "1 while the node takes part in its cluster and keeps up.")
-                .sample(isReady ? 1 : 0);
-        writeDisk(text);
-        if (values != null) {
-            for (NodeCounter counter : NodeCounter.values()) {
-                if (counter.metric != null) {
-                    write(text, counter.metric, counter.help, values.get(counter), counter.decimals);
-                }
-            }
-            for (AeronMetric metric : AeronMetric.values()) {
-                write(text, metric.text, metric.help, metric.value(values), 0);
-            }
-            writeRejects(values, text);
-            for (TimeMetric metric : TimeMetric.values()) {
-                writeTimes(metric, values, text);
-            }
-            writeRecordings(values, text);
-        }
-        return text.toString();
-    }
-
-    private static void write(PrometheusText text, String name, String help, long value, int decimals) {
-        if (value != NodeCounter.UNKNOWN) {
-            text.family(name, name.endsWith("_total") ? "counter" : "gauge", help)
-                    .sample(value, decimals);
-        }
-    }
-
-    private void writeDisk(PrometheusText text) {
-        text.disk(room.free(), room.warning());
-        text.family("disk_reserve_bytes", "gauge", "Free space below which the node stops, 0 for never.")
-                .sample(room.reserve());
         ScrubNote scrub = ScrubNote.read(room.folder());
-        text.family("damaged_files", "gauge", "Files of log, events and snapshots in which the node has found damage.")
-                .sample(scrub.damagedFiles());
-        text.family(
+        Metrics metrics = Metrics.unnamed("member", Integer.toString(memberId))
+                .add("healthy", "1 while the node runs and nothing has failed.", isHealthy ? 1 : 0)
+                .add("ready", "1 while the node takes part in its cluster and keeps up.", isReady ? 1 : 0)
+                .addDisk(room.free(), room.warning())
+                .add("disk_reserve_bytes", "Free space below which the node stops, 0 for never.", room.reserve())
+                .add(
+                        "damaged_files",
+                        "Files of log, events and snapshots in which the node has found damage.",
+                        scrub.damagedFiles())
+                .add(
                         "scrub_timestamp_seconds",
-                        "gauge",
-                        "When the node last finished checking all its files, 0 for never.")
-                .sample(scrub.passedSeconds());
+                        "When the node last finished checking all its files, 0 for never.",
+                        scrub.passedSeconds());
+        if (values != null) {
+            addCounters(values, metrics);
+            for (TimeMetric metric : TimeMetric.values()) {
+                addTimes(metric, values, metrics);
+            }
+        }
+        return metrics.text();
     }
 
-    private static void writeRejects(CounterValues values, PrometheusText text) {
-        Map<Integer, Long> rejects = values.rejects();
-        if (rejects.isEmpty()) {
-            return;
+    private static void addCounters(CounterValues values, Metrics metrics) {
+        for (NodeCounter counter : NodeCounter.values()) {
+            if (counter.metric != null && values.get(counter) != NodeCounter.UNKNOWN) {
+                metrics.add(counter.metric, counter.help, values.get(counter) / Math.pow(10, counter.decimals));
+            }
         }
-        text.family("rejects_total", "counter", "Rejects by reason; reasons that occurred.");
+        for (AeronMetric metric : AeronMetric.values()) {
+            if (metric.value(values) != NodeCounter.UNKNOWN) {
+                metrics.add(metric.text, metric.help, metric.value(values));
+            }
+        }
+        Map<Integer, Long> rejects = values.rejects();
         for (RejectReason reason : RejectReason.values()) {
             Long count = rejects.get((int) reason.value());
             if (count != null) {
-                text.sample("", BigDecimal.valueOf(count), "reason", reason.name());
+                metrics.add(
+                        "rejects_total", "Rejects by reason; reasons that occurred.", count, "reason", reason.name());
             }
         }
+        metrics.addEach(
+                "archive_position_bytes",
+                "Position up to which the archive has recorded a stream.",
+                values.recordings(),
+                CounterValues.Recording::position,
+                each -> List.of("recording", Long.toString(each.id()), "stream", Integer.toString(each.streamId())));
     }
 
-    /** As Prometheus wants it, a bucket holds those before it, too. */
-    private static void writeTimes(TimeMetric metric, CounterValues values, PrometheusText text) {
+    private static void addTimes(TimeMetric metric, CounterValues values, Metrics metrics) {
         long sumNs = values.get(metric.sum);
-        if (sumNs == NodeCounter.UNKNOWN) {
-            return;
-        }
-        text.family(metric.metric, "histogram", metric.help);
-        long[] counts = values.times(metric);
-        long total = 0;
-        for (int bucket = 0; bucket < counts.length; bucket++) {
-            total += counts[bucket];
-            String bound = bucket == counts.length - 1
-                    ? "+Inf"
-                    : PrometheusText.plain(BigDecimal.valueOf(metric.boundNs(bucket), NANO_DECIMALS));
-            text.sample("_bucket", BigDecimal.valueOf(total), "le", bound);
-        }
-        text.sample("_sum", BigDecimal.valueOf(sumNs, NANO_DECIMALS));
-        text.sample("_count", BigDecimal.valueOf(total));
-    }
-
-    private static void writeRecordings(CounterValues values, PrometheusText text) {
-        List<CounterValues.Recording> recordings = values.recordings();
-        if (recordings.isEmpty()) {
-            return;
-        }
-        text.family("archive_position_bytes", "gauge", "Position up to which the archive has recorded a stream.");
-        for (CounterValues.Recording recording : recordings) {
-            text.sample(
-                    "",
-                    BigDecimal.valueOf(recording.position()),
-                    "recording",
-                    Long.toString(recording.id()),
-                    "stream",
-                    Integer.toString(recording.streamId()));
+        if (sumNs != NodeCounter.UNKNOWN) {
+            double[] bounds = IntStream.range(0, TimeMetric.BUCKETS)
+                    .mapToLong(metric::boundNs)
+                    .mapToDouble(ns -> ns == Long.MAX_VALUE ? Double.POSITIVE_INFINITY : ns / 1e9)
+                    .toArray();
+            metrics.addHistogram(metric.metric, metric.help, bounds, values.times(metric), sumNs / 1e9);
         }
     }
 

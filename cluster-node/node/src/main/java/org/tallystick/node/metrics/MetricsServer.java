@@ -1,21 +1,17 @@
 package org.tallystick.node.metrics;
 
-import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import org.agrona.concurrent.status.CountersReader;
-import org.tallystick.base.Addresses;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.CountersFile;
 import org.tallystick.node.memory.MemoryAdvice;
+import org.tallystick.node.metrics.PageServer.Response;
 import org.tallystick.node.storage.DiskRoom;
 
-/** Answers {@code /metrics}, {@code /health}, {@code /live} and {@code /ready} on a thread of its own, from counters alone. */
+/** Answers {@code /metrics}, {@code /health}, {@code /live} and {@code /ready} on threads of its own, from counters alone. */
 public final class MetricsServer implements AutoCloseable {
-    private static final int OK = PageServer.OK;
 
     private final int memberId;
     private final DiskRoom room;
@@ -61,11 +57,13 @@ public final class MetricsServer implements AutoCloseable {
 
     private static MetricsServer launch(
             String address, boolean isOpenNetwork, int memberId, DiskRoom room, Health health, String waiting) {
-        InetSocketAddress socket = socketAddress(address, isOpenNetwork);
         try {
+            InetSocketAddress socket = PageServer.address(address, isOpenNetwork, "set openNetwork=true");
             MetricsServer metrics = new MetricsServer(socket, memberId, room, health, waiting);
             metrics.server.start();
             return metrics;
+        } catch (IllegalArgumentException e) {
+            throw new IllegalStateException("metrics=" + e.getMessage(), e);
         } catch (IOException e) {
             throw new IllegalStateException("the metrics page cannot bind " + address + ": " + e.getMessage(), e);
         }
@@ -111,27 +109,19 @@ public final class MetricsServer implements AutoCloseable {
         return page.render(values, problem == null, obstacle(problem, values) == null);
     }
 
-    private void live(HttpExchange exchange) throws IOException {
-        String problem = health.problem();
-        if (problem == null) {
-            PageServer.answer(exchange, OK, "ok\n" + warning(clockWarning));
-        } else {
-            answer(exchange, problem);
-        }
+    private Response live() {
+        return Response.ofProbe(health.problem(), warning(clockWarning));
     }
 
     /** A node that is short of disk or memory is ready as long as it runs; a further line warns of each shortage. */
-    private void ready(HttpExchange exchange) throws IOException {
+    private Response ready() {
         CounterValues values = values();
         String obstacle = obstacle(health.problem(), values);
-        if (obstacle == null) {
-            PageServer.answer(
-                    exchange,
-                    OK,
-                    "ok\n" + warning(room.shortage()) + warning(MemoryAdvice.shortage(values)) + warning(clockWarning));
-        } else {
-            answer(exchange, obstacle);
-        }
+        return Response.ofProbe(
+                obstacle,
+                obstacle != null
+                        ? ""
+                        : warning(room.shortage()) + warning(MemoryAdvice.shortage(values)) + warning(clockWarning));
     }
 
     private static String warning(String shortage) {
@@ -141,34 +131,5 @@ public final class MetricsServer implements AutoCloseable {
     private String obstacle(String problem, CounterValues values) {
         String known = problem != null ? problem : needsConsent ? clockWarning : waiting;
         return known != null ? known : Health.obstacle(values, System.nanoTime());
-    }
-
-    private static void answer(HttpExchange exchange, String problem) throws IOException {
-        PageServer.answer(exchange, 503, problem + "\n");
-    }
-
-    /** Reads {@code host:port}, of loopback unless the network is open; throws what was expected. */
-    public static InetSocketAddress socketAddress(String text, boolean isOpenNetwork) {
-        int colon = text.lastIndexOf(':');
-        String port = text.substring(colon + 1);
-        if (colon < 1 || !port.matches("[0-9]{1,5}") || Integer.parseInt(port) > 65_535) {
-            throw new IllegalStateException("metrics=" + text + ", expected host:port with a port of 0 to 65535");
-        }
-        InetAddress host = resolve(text, text.substring(0, colon));
-        if (!isOpenNetwork && !host.isLoopbackAddress()) {
-            throw new IllegalStateException(
-                    "metrics=" + text + " is not a loopback address: anyone who can reach it can read"
-                            + " it. On a private network, set openNetwork=true");
-        }
-        return new InetSocketAddress(host, Integer.parseInt(port));
-    }
-
-    private static InetAddress resolve(String text, String host) {
-        try {
-            return InetAddress.getByName(host);
-        } catch (UnknownHostException e) {
-            throw new IllegalStateException(
-                    "metrics=" + text + ": host '" + host + "' is not known" + Addresses.bracketHint(text), e);
-        }
     }
 }

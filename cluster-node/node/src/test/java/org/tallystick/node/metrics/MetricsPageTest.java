@@ -2,6 +2,7 @@ package org.tallystick.node.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.AeronCounters;
 import java.math.BigDecimal;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.node.counters.CounterTable;
 import org.tallystick.node.counters.NodeCounter;
+import org.tallystick.node.counters.TimeMetric;
 import org.tallystick.node.storage.DiskRoom;
 
 /** The page as Prometheus reads it. */
@@ -62,6 +64,21 @@ class MetricsPageTest {
         assertEquals(new BigDecimal("7"), samples.get(bucket + "\"+Inf\"}"));
         assertEquals(new BigDecimal("0.000005"), samples.get("tallystick_apply_time_seconds_sum{member=\"2\"}"));
         assertEquals(new BigDecimal("0.000001024"), samples.get("tallystick_apply_time_max_seconds{member=\"2\"}"));
+    }
+
+    @Test
+    void shouldLabelEachBucketWithItsExactBound() {
+        for (TimeMetric metric : TimeMetric.values()) {
+            Map<String, BigDecimal> samples = render(new CounterTable().with(metric.sum, 2, 0, 1));
+
+            for (int bucket = 0; bucket < TimeMetric.BUCKETS - 1; bucket++) {
+                String bound = BigDecimal.valueOf(metric.boundNs(bucket), 9).toPlainString();
+                assertTrue(
+                        samples.containsKey(
+                                "tallystick_" + metric.metric + "_bucket{member=\"2\",le=\"" + bound + "\"}"),
+                        bound);
+            }
+        }
     }
 
     @Test

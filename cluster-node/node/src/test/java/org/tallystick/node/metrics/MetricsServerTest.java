@@ -10,7 +10,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,8 +64,8 @@ class MetricsServerTest {
     }
 
     @Test
-    @Tag("slow")
-    void shouldServeOthersAfterAClientThatStopsInTheMiddleOfItsRequest() throws Exception {
+    @Timeout(4)
+    void shouldServeOthersBesideAClientThatStopsInTheMiddleOfItsRequest() throws Exception {
         try (MetricsServer server = launch("127.0.0.1:0");
                 Socket stalled = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             stalled.getOutputStream().write("GET /metr".getBytes(StandardCharsets.US_ASCII));
@@ -111,6 +110,6 @@ class MetricsServerTest {
         Exception refused = assertThrows(IllegalStateException.class, () -> launch("0.0.0.0:0"));
 
         assertTrue(refused.getMessage().contains("not a loopback address"), refused.getMessage());
-        assertEquals(0, MetricsServer.socketAddress("0.0.0.0:0", true).getPort());
+        assertEquals(0, PageServer.address("0.0.0.0:0", true, "").getPort());
     }
 }

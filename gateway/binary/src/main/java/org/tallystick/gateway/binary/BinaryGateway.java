@@ -22,9 +22,9 @@ import org.agrona.CloseHelper;
 import org.tallystick.base.Pulse;
 import org.tallystick.client.transport.SiteCheck;
 import org.tallystick.codecs.keys.StatedSite;
-import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.Worker;
+import org.tallystick.metrics.Metrics;
 
 /**
  * Relays binary clients to an exchange, on one thread. It has no key of the exchange and no session state, so a client

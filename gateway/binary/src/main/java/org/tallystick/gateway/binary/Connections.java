@@ -18,7 +18,7 @@ import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.common.Buckets;
 import org.tallystick.gateway.common.LoginLimits;
-import org.tallystick.gateway.common.Metrics;
+import org.tallystick.metrics.Metrics;
 
 /** All connections of a gateway: which are admitted, and to which service. For the gateway's thread. */
 final class Connections implements Connection.Owner {

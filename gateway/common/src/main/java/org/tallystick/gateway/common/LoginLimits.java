@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.slf4j.LoggerFactory;
+import org.tallystick.metrics.Metrics;
 
 /**
  * Limits what failed logins can cost a server. Failures cause delays, but never a ban: a ban would let one client lock

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import org.tallystick.metrics.Metrics;
 
 /** What a server returns at {@code /live} and {@code /ready}: null for yes, or the reason why not. Thread-safe. */
 public final class Probes {

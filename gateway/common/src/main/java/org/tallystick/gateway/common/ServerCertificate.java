@@ -28,6 +28,7 @@ import org.agrona.IoUtil;
 import org.tallystick.base.AtomicFile;
 import org.tallystick.base.OwnerOnly;
 import org.tallystick.codecs.InternalApi;
+import org.tallystick.metrics.Metrics;
 
 /** The key and certificate in a PKCS #12 file, which may be replaced while the server runs. Thread-safe. */
 public final class ServerCertificate {

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.metrics.Metrics;
 
 /**
  * How far a server is behind the event stream. A running exchange has an event every second, so the age of the last one

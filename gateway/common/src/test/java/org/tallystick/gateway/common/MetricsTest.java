@@ -8,6 +8,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.tallystick.metrics.Metrics;
 
 /** The text that scripts and Prometheus read. */
 final class MetricsTest {

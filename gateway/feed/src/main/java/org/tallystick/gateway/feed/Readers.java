@@ -21,8 +21,8 @@ import org.tallystick.client.access.Takeovers;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.gateway.common.KeyLookup;
 import org.tallystick.gateway.common.LoginLimits;
-import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.common.StreamLag;
+import org.tallystick.metrics.Metrics;
 
 /**
  * The admitted connections of a feed process, and their capacity limits. Each has a thread, so that none delays another

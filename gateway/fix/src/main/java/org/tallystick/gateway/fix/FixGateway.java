@@ -28,7 +28,6 @@ import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.gateway.common.GuardedLog;
 import org.tallystick.gateway.common.KeyLookup;
-import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.fix.message.FixDictionary;
@@ -42,6 +41,7 @@ import org.tallystick.gateway.fix.session.FixSessions;
 import org.tallystick.gateway.fix.socket.FixAcceptor;
 import org.tallystick.gateway.fix.socket.FixSocket;
 import org.tallystick.gateway.fix.socket.MessageLog;
+import org.tallystick.metrics.Metrics;
 import quickfix.DataDictionary;
 
 /** A FIX 4.4 gateway. One thread serves all its sessions, through one connection to the exchange. */

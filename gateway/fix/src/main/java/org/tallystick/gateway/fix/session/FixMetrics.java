@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
-import org.tallystick.gateway.common.Metrics;
+import org.tallystick.metrics.Metrics;
 
 /** What the gateway counts. For its thread. */
 public final class FixMetrics {

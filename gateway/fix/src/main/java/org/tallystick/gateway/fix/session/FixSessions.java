@@ -8,9 +8,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.gateway.common.LoginLimits;
-import org.tallystick.gateway.common.Metrics;
 import org.tallystick.gateway.common.Turns;
 import org.tallystick.gateway.fix.socket.FixSocket;
+import org.tallystick.metrics.Metrics;
 
 /** All connections of a gateway, and the capacity limits that they share. For the gateway's thread. */
 public final class FixSessions implements AutoCloseable {

@@ -1,8 +1,10 @@
-package org.tallystick.gateway.common;
+package org.tallystick.metrics;
 
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -11,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -25,16 +29,33 @@ import java.util.stream.Collectors;
  * Prometheus' client.
  */
 public final class Metrics {
+    public static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
+
     private static final String COUNTER_SUFFIX = "_total";
 
+    /** A sample's value, and the bound of a histogram's bucket. */
+    private static final Pattern NUMBER = Pattern.compile("(?<= )[-\\d.E]+$|(?<=[{,]le=\")[-\\d.E]+");
+
     private final String prefix;
+    private final Labels commonLabels;
+    private final List<MetricSnapshot> histograms = new ArrayList<>();
     private final Map<String, Family> families = new LinkedHashMap<>();
 
     private record Family(String help, Map<List<String>, Double> samples) {}
 
     /** All names begin with {@code tallystick_SERVER_}. A name that ends in {@code _total} is a counter, any other a gauge. */
     public Metrics(String server) {
-        prefix = "tallystick_" + server + "_";
+        this("tallystick_" + server + "_", Labels.EMPTY);
+    }
+
+    private Metrics(String prefix, Labels commonLabels) {
+        this.prefix = prefix;
+        this.commonLabels = commonLabels;
+    }
+
+    /** {@return metrics whose names begin with {@code tallystick_} alone, and whose samples all have these labels} */
+    public static Metrics unnamed(String... labels) {
+        return new Metrics("tallystick_", Labels.of(labels));
     }
 
     /** Adds a sample. Labels are pairs of name and value. */
@@ -55,6 +76,28 @@ public final class Metrics {
         return this;
     }
 
+    /** Adds a histogram. Each count is of its bucket alone, and the last bound is infinite. */
+    public Metrics addHistogram(String name, String help, double[] bounds, long[] counts, double sum) {
+        histograms.add(HistogramSnapshot.builder()
+                .name(prefix + name)
+                .help(help)
+                .dataPoint(HistogramSnapshot.HistogramDataPointSnapshot.builder()
+                        .classicHistogramBuckets(ClassicHistogramBuckets.of(bounds, counts))
+                        .sum(sum)
+                        .labels(commonLabels)
+                        .build())
+                .build());
+        return this;
+    }
+
+    /** Adds the metrics of free space, which every process has. Free space is negative if it is unknown. */
+    public Metrics addDisk(long freeBytes, long warningBytes) {
+        if (freeBytes >= 0) {
+            add("disk_free_bytes", "Free space on the disk of the data folder.", freeBytes);
+        }
+        return add("disk_warning_bytes", "Free space below which the process warns, 0 for never.", warningBytes);
+    }
+
     private Family family(String name, String help) {
         return families.computeIfAbsent(prefix + name, any -> new Family(help, new HashMap<>()));
     }
@@ -64,6 +107,7 @@ public final class Metrics {
         ByteArrayOutputStream page = new ByteArrayOutputStream();
         MetricSnapshots.Builder all = MetricSnapshots.builder();
         families.forEach((name, family) -> all.metricSnapshot(snapshot(name, family)));
+        histograms.forEach(all::metricSnapshot);
         try {
             PrometheusTextFormatWriter.create().write(page, all.build());
         } catch (IOException e) {
@@ -72,11 +116,11 @@ public final class Metrics {
         return page.toString(StandardCharsets.UTF_8)
                 .lines()
                 .filter(line -> !line.endsWith(" NaN"))
-                .map(line -> (line.startsWith("#") ? line : withPlainNumber(line)) + "\n")
+                .map(line -> (line.startsWith("#") ? line : withPlainNumbers(line)) + "\n")
                 .collect(Collectors.joining());
     }
 
-    private static MetricSnapshot snapshot(String name, Family family) {
+    private MetricSnapshot snapshot(String name, Family family) {
         // The client omits a metric without samples, so that gets a placeholder, which text() removes.
         Map<List<String>, Double> samples = family.samples.isEmpty() ? Map.of(List.of(), Double.NaN) : family.samples;
         if (name.endsWith(COUNTER_SUFFIX)) {
@@ -92,14 +136,14 @@ public final class Metrics {
         return gauge.help(family.help).build();
     }
 
-    private static Labels labelsOf(List<String> pairs) {
-        return Labels.of(pairs.toArray(String[]::new));
+    private Labels labelsOf(List<String> pairs) {
+        return commonLabels.merge(Labels.of(pairs.toArray(String[]::new)));
     }
 
     /** Scripts parse these pages too, and expect 1 and 12000000 where the client writes 1.0 and 1.2E7. */
-    private static String withPlainNumber(String sample) {
-        int start = sample.lastIndexOf(' ') + 1;
-        return sample.substring(0, start)
-                + new BigDecimal(sample.substring(start)).stripTrailingZeros().toPlainString();
+    private static String withPlainNumbers(String sample) {
+        return NUMBER.matcher(sample)
+                .replaceAll(number ->
+                        new BigDecimal(number.group()).stripTrailingZeros().toPlainString());
     }
 }
