@@ -31,6 +31,11 @@
       <artifactId>aeron-cluster</artifactId>
     </dependency>
     <dependency>
+      <!-- The core alone is no SLF4J provider, and reads no configuration. -->
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-core</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.tallystick</groupId>
       <artifactId>tallystick-client-api</artifactId>
       <scope>test</scope>

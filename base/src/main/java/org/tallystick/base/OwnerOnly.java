@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -96,6 +97,24 @@ public final class OwnerOnly {
             Files.setAttribute(replacement, GROUP, Files.getAttribute(file, GROUP));
             Files.setAttribute(replacement, MODE, mode);
         }
+    }
+
+    /**
+     * Renames a log to {@code name.1}, after {@code name.1} has become {@code name.2} and so on. An empty file with the
+     * same access takes its place.
+     *
+     * @param log that exists
+     * @param kept how many old files stay
+     * @throws IOException if a file cannot be renamed or created
+     */
+    public static void rotate(Path log, int kept) throws IOException {
+        for (int age = kept; age > 0; age--) {
+            Path newer = age == 1 ? log : Path.of(log + "." + (age - 1));
+            if (Files.exists(newer)) {
+                Files.move(newer, Path.of(log + "." + age), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        keepGroupAccess(Path.of(log + ".1"), claimFile(log));
     }
 
     private static Path tightenIfOwn(Path path) throws IOException {

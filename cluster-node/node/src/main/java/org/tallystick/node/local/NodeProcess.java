@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -82,7 +81,7 @@ final class NodeProcess {
     static Process launch(List<String> command, Map<String, String> variables, Path directory, Path log)
             throws IOException {
         if (Files.exists(log) && Files.size(log) > (16L << 20)) {
-            Files.move(log, log.resolveSibling(log.getFileName() + ".1"), StandardCopyOption.REPLACE_EXISTING);
+            OwnerOnly.rotate(log, 1);
         }
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())

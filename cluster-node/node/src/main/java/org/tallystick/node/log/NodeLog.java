@@ -5,6 +5,10 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.tallystick.base.Daemons;
 
 /**
  * The one place where a node says what happens to it, never a message or an order. A line is
@@ -23,17 +27,26 @@ public final class NodeLog implements AutoCloseable {
     private final int memberId;
     private final System.Logger logger;
     private final Repetitions repetitions = new Repetitions();
-    private final LineWriter writer;
 
-    private NodeLog(int memberId, System.Logger logger, PrintStream stream) {
+    /** Null for the logger of somebody's program, as is the timer. */
+    private final LogQueue console;
+
+    private ScheduledExecutorService timer;
+    private volatile LogQueue file;
+    private volatile String lastError;
+
+    private NodeLog(int memberId, System.Logger logger, LogQueue console) {
         this.memberId = memberId;
         this.logger = logger;
-        this.writer = stream == null ? null : new LineWriter("log-" + memberId, stream, this::sayRepetitions);
+        this.console = console;
     }
 
     /** A log for the process of a node: to a stream, and to a file after {@link #openFile}. */
     public static NodeLog toStream(int memberId, PrintStream stream) {
-        return new NodeLog(memberId, null, stream);
+        NodeLog log = new NodeLog(memberId, null, LogQueue.to(stream));
+        log.timer = Executors.newSingleThreadScheduledExecutor(Daemons.named("log-" + memberId));
+        log.timer.scheduleWithFixedDelay(log::sayRepetitions, 1, 1, TimeUnit.SECONDS);
+        return log;
     }
 
     /** A log for a node in somebody's program: to the logger of that program. */
@@ -43,11 +56,15 @@ public final class NodeLog implements AutoCloseable {
 
     /** Appends lines to a file, too, which is put aside at 8 MiB; null is for none. Throws where it cannot. */
     public void openFile(Path path) {
-        if (path == null || writer == null) {
+        if (path == null || console == null) {
             return;
         }
         try {
-            writer.open(path, FILE_BYTES, FILES_KEPT);
+            LogQueue earlier = file;
+            file = new LogQueue(LogFile.open(path, FILE_BYTES, FILES_KEPT, this::warn));
+            if (earlier != null) {
+                earlier.stop();
+            }
         } catch (IOException e) {
             throw new IllegalStateException("the log file " + path + " cannot be written: " + e, e);
         }
@@ -62,7 +79,7 @@ public final class NodeLog implements AutoCloseable {
     public void warn(String text) {
         if (repetitions.isFirst(text, System.nanoTime())) {
             say(System.Logger.Level.WARNING, text);
-        } else if (writer == null) {
+        } else if (console == null) {
             sayRepetitions();
         }
     }
@@ -70,8 +87,8 @@ public final class NodeLog implements AutoCloseable {
     /** What stops the node: the last line. Its cause stands in the file with its trace. */
     public void error(String text, Throwable cause) {
         sayAllRepetitions();
-        if (writer != null && cause != null) {
-            writer.add(trace(cause), true);
+        if (file != null && cause != null) {
+            file.doAppend(trace(cause));
         }
         say(System.Logger.Level.ERROR, text);
     }
@@ -79,8 +96,12 @@ public final class NodeLog implements AutoCloseable {
     @Override
     public void close() {
         sayAllRepetitions();
-        if (writer != null) {
-            writer.close();
+        if (console != null) {
+            timer.shutdown();
+            console.close(lastError);
+        }
+        if (file != null) {
+            file.close(lastError);
         }
     }
 
@@ -94,14 +115,14 @@ public final class NodeLog implements AutoCloseable {
         for (String text : repetitions.over(System.nanoTime())) {
             say(System.Logger.Level.WARNING, text);
         }
-        long dropped = writer == null ? 0 : writer.takeDropped();
+        long dropped = Math.max(LogQueue.takeDropped(console), LogQueue.takeDropped(file));
         if (dropped > 0) {
             say(System.Logger.Level.WARNING, dropped + " lines were dropped: the log is not written fast enough");
         }
     }
 
     private void say(System.Logger.Level level, String text) {
-        if (writer == null) {
+        if (console == null) {
             logger.log(
                     level == System.Logger.Level.INFO ? System.Logger.Level.DEBUG : level,
                     "node {0} {1}",
@@ -109,10 +130,15 @@ public final class NodeLog implements AutoCloseable {
                     text);
         } else {
             String name = level == System.Logger.Level.WARNING ? "WARN" : level.name();
-            writer.add(
-                    Instant.now().truncatedTo(ChronoUnit.MILLIS) + " node " + memberId + " " + name + " "
-                            + text.replaceAll("\\R\\s*", "; "),
-                    false);
+            String line = Instant.now().truncatedTo(ChronoUnit.MILLIS) + " node " + memberId + " " + name + " "
+                    + text.replaceAll("\\R\\s*", "; ");
+            if (level == System.Logger.Level.ERROR) {
+                lastError = line;
+            }
+            console.doAppend(line);
+            if (file != null) {
+                file.doAppend(line);
+            }
         }
     }
 

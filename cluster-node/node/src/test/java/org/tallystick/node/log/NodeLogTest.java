@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,28 +83,45 @@ class NodeLogTest {
     }
 
     @Test
+    void shouldWriteTheErrorAfterAFullHeapHasEndedTheWritingThread() throws InterruptedException {
+        CompletableFuture<Thread> writer = new CompletableFuture<>();
+        PrintStream failing = new PrintStream(bytes, true, StandardCharsets.UTF_8) {
+            @Override
+            public void println(String line) {
+                if (writer.complete(Thread.currentThread())) {
+                    throw new OutOfMemoryError("as the test intends");
+                }
+                super.println(line);
+            }
+        };
+        try (NodeLog log = NodeLog.toStream(0, failing)) {
+            log.info("lost");
+            writer.join().join();
+            log.error("the node stopped", null);
+        }
+
+        assertTrue(said().get(0).endsWith(" ERROR the node stopped"), said()::toString);
+    }
+
+    @Test
     void shouldNotWaitForAPipeThatNobodyReads() {
-        CountDownLatch isRead = new CountDownLatch(1);
+        CompletableFuture<Void> isRead = new CompletableFuture<>();
         OutputStream pipe = new OutputStream() {
             @Override
-            public void write(int b) throws IOException {
-                try {
-                    isRead.await();
-                } catch (InterruptedException e) {
-                    throw new IOException(e);
-                }
+            public void write(int b) {
+                isRead.join();
                 bytes.write(b);
             }
         };
-        int lines = LineWriter.MAX_WAITING * 2;
+        int lines = LogQueue.MAX_WAITING * 4;
         try (NodeLog log = NodeLog.toStream(0, new PrintStream(pipe, true, StandardCharsets.UTF_8))) {
             for (int i = 0; i < lines; i++) {
                 log.info("line " + i);
             }
-            isRead.countDown();
+            isRead.complete(null);
         }
 
-        assertTrue(said().size() <= LineWriter.MAX_WAITING + 2, said().size() + " lines");
+        assertTrue(said().size() <= 2 * LogQueue.MAX_WAITING + 2, said().size() + " lines");
         assertTrue(said().get(0).endsWith("line 0"));
     }
 }

@@ -5,7 +5,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -124,21 +123,13 @@ public final class MessageLog implements AutoCloseable {
         if (out != null && written >= fileBytes) {
             out.close();
             out = null;
-            for (int age = FILES - 1; age > 0; age--) {
-                if (Files.exists(older(age - 1))) {
-                    Files.move(older(age - 1), older(age), StandardCopyOption.REPLACE_EXISTING);
-                }
-            }
+            OwnerOnly.rotate(file, FILES - 1);
         }
         if (out == null) {
             open();
         }
         out.write(buffer, 0, length);
         written += length;
-    }
-
-    private Path older(int age) {
-        return age == 0 ? file : file.resolveSibling(file.getFileName() + "." + age);
     }
 
     @Override
