@@ -1,7 +1,6 @@
 package org.tallystick.terminal.backup;
 
 import java.io.PrintWriter;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -11,7 +10,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.tallystick.archive.dump.DumpFormat;
 import org.tallystick.archive.dump.NamedEvents;
 import org.tallystick.archive.restore.LostEvents;
@@ -19,9 +17,9 @@ import org.tallystick.archive.restore.LostRange;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
-import org.tallystick.codecs.schema.ByteText;
 import org.tallystick.codecs.schema.OrderView;
 import org.tallystick.codecs.types.TransferKind;
+import org.tallystick.terminal.console.Json;
 
 /** Prints what one cluster acknowledged after a restore point. Each section reads the record again, and keeps no event. */
 final class LostReport {
@@ -67,36 +65,24 @@ final class LostReport {
     }
 
     void printJson() {
-        String counts = count().entrySet().stream()
-                .map(each -> json(each.getKey()) + ":" + each.getValue())
-                .collect(Collectors.joining(","));
+        Map<String, Long> counts = count();
         out.printf(
                 Locale.ROOT,
-                "{\"shard\":%s,\"node\":%s,\"restoredSeq\":%d,\"lastSeq\":%d,\"retired\":%b,\"gaps\":%s,\"counts\":{%s},\"events\":[",
+                "{\"shard\":%s,\"node\":%s,\"restoredSeq\":%d,\"lastSeq\":%d,\"retired\":%b,\"gaps\":%s,\"counts\":%s,\"events\":[",
                 commands.shard() < 0 ? "null" : commands.shard(),
-                json(node.name()),
+                Json.of(node.name()),
                 range.restoredSeq(),
                 range.lastSeq(),
                 range.isRetired(),
-                json(gaps),
-                counts);
+                Json.of(gaps),
+                Json.of(counts));
         walk(DumpFormat.JSONL, (event, kind) -> {
             out.println(pending);
-            out.print("{\"countedAs\":" + json(kind) + ",\"accounts\":" + json(event.accounts()) + ",\"repeat\":"
-                    + json(commands.of(event)) + "," + event.row().substring(1));
+            out.print("{\"countedAs\":" + Json.of(kind) + ",\"accounts\":" + Json.of(event.accounts()) + ",\"repeat\":"
+                    + Json.of(commands.of(event)) + "," + event.row().substring(1));
             pending = ",";
         });
         out.print("]}");
-    }
-
-    private static String json(String text) {
-        return text == null
-                ? "null"
-                : new ByteText(text.length() + 2).json(text).toString();
-    }
-
-    private static String json(Collection<String> texts) {
-        return texts.stream().map(LostReport::json).collect(Collectors.joining(",", "[", "]"));
     }
 
     private Map<String, Long> count() {

@@ -1,25 +1,17 @@
 package org.tallystick.terminal.desk;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import org.tallystick.client.protection.NextPhase;
 import org.tallystick.codecs.EngineTime;
+import org.tallystick.terminal.console.Json;
 
 /**
- * A JSON object on one line, in ASCII. Values of 64 bits and decimals become strings, so that no reader rounds them. It
- * needs no {@code ObjectMapper}, which takes longer to start than an order takes.
+ * A JSON object on one line, in ASCII. Values of 64 bits and decimals become strings, so that no reader rounds them.
  */
 public final class JsonFields {
-    private static final JsonFactory JSON =
-            JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
     private final Map<String, Object> fields = new LinkedHashMap<>();
 
@@ -64,33 +56,16 @@ public final class JsonFields {
 
     @Override
     public String toString() {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator out = JSON.createGenerator(text)) {
-            write(out, this);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return text.toString();
+        return Json.of(this, JsonFields::plain);
     }
 
-    private static void write(JsonGenerator out, Object value) throws IOException {
+    private static Object plain(Object value) {
         if (value instanceof JsonFields object) {
-            out.writeStartObject();
-            for (Map.Entry<String, Object> field : object.fields.entrySet()) {
-                out.writeFieldName(field.getKey());
-                write(out, field.getValue());
-            }
-            out.writeEndObject();
-        } else if (value instanceof Iterable<?> list) {
-            out.writeStartArray();
-            for (Object each : list) {
-                write(out, each);
-            }
-            out.writeEndArray();
-        } else if (value == null || value instanceof Integer || value instanceof Boolean) {
-            out.writeObject(value);
-        } else {
-            out.writeString(value instanceof BigDecimal decimal ? decimal.toPlainString() : value.toString());
+            return object.fields;
         }
+        if (value == null || value instanceof Iterable || value instanceof Integer || value instanceof Boolean) {
+            return value;
+        }
+        return value instanceof BigDecimal decimal ? decimal.toPlainString() : value.toString();
     }
 }

@@ -25,7 +25,7 @@ final class BacktestPipe {
 
     private final BufferedReader in;
     private final OutputStream out;
-    private final JsonLine reply = new JsonLine();
+    private final StringBuilder reply = new StringBuilder();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private final Queue<String> warnings = new ConcurrentLinkedQueue<>();
     private boolean spins;
@@ -49,13 +49,14 @@ final class BacktestPipe {
     }
 
     /** Where the reply is written. */
-    JsonLine reply() {
+    StringBuilder reply() {
         return reply;
     }
 
     void sendReply() throws IOException {
         sendWarnings();
-        reply.begin('\n').moveTo(out);
+        out.write(reply.append('\n').toString().getBytes(StandardCharsets.UTF_8));
+        reply.setLength(0);
     }
 
     /** For any thread. Each text is sent once. */

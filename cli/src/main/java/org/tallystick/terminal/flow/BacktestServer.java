@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.tallystick.base.Daemons;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.terminal.console.Json;
 
 /**
  * Serves a backtest until its input ends. It runs the engine alone. When a strategy asks for the gateway or the cluster, it starts
@@ -82,12 +84,17 @@ final class BacktestServer implements AutoCloseable {
             if (cluster == null) {
                 moveToCluster();
             }
-            JsonLine reply = pipe.reply().json(line.substring(0, line.length() - SERVE.length()));
-            reply.begin(BacktestPipe.PART).begin('{').name("url").text(url.toString());
-            reply.name("cluster").text(cluster.folder.toAbsolutePath().toString());
-            reply.name("token")
-                    .text(cluster.tokens.get(setup.accounts().get(0)))
-                    .end('}');
+            Map<String, String> served = Map.of(
+                    "url",
+                    url.toString(),
+                    "cluster",
+                    cluster.folder.toAbsolutePath().toString(),
+                    "token",
+                    cluster.tokens.get(setup.accounts().get(0)));
+            pipe.reply()
+                    .append(line, 0, line.length() - SERVE.length())
+                    .append(BacktestPipe.PART)
+                    .append(Json.of(served));
         } else {
             if (cluster == null) {
                 journal.append(line).append('\n');
@@ -107,7 +114,7 @@ final class BacktestServer implements AutoCloseable {
                 new BufferedReader(Channels.newReader(journalFile.position(0), StandardCharsets.UTF_8))) {
             for (String line = earlier.readLine(); line != null; line = earlier.readLine()) {
                 session.answer(line, true);
-                pipe.reply().clear();
+                pipe.reply().setLength(0);
             }
         }
         if (before != null && !before.equals(session.fingerprint())) {

@@ -13,10 +13,12 @@ import org.tallystick.client.market.MarketListener;
 import org.tallystick.client.market.MarketReplica;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.market.ReplicaLevel;
+import org.tallystick.codecs.DecimalText;
 import org.tallystick.flow.paper.BacktestConfig;
 import org.tallystick.flow.paper.PaperFlow;
 import org.tallystick.flow.paper.SimulatedMarket;
 import org.tallystick.gateway.http.LocalDispatcher.Question;
+import org.tallystick.terminal.console.Json;
 
 /**
  * Serves a strategy's requests. Commands travel to the exchange and back, and reads see what has reached the strategy.
@@ -96,7 +98,7 @@ final class BacktestSession implements AutoCloseable {
     /** Writes the reply to a line. A repetition skips the reads. */
     synchronized void answer(String line, boolean isRepetition) throws IOException {
         String[] parts = line.split(PARTS);
-        pipe.reply().json(parts[0]);
+        pipe.reply().append(parts[0]);
         if (isOnCluster && !isRepetition) {
             market.sync();
         }
@@ -108,8 +110,8 @@ final class BacktestSession implements AutoCloseable {
                 case "BOOK" -> writeBook(market.published().book(fields[1]), Integer.parseInt(fields[2]));
                 case "OPEN" ->
                     pipe.reply()
-                            .begin(BacktestPipe.PART)
-                            .json(Objects.requireNonNullElse(reported.describeOpen(fields[1]), ""));
+                            .append(BacktestPipe.PART)
+                            .append(Objects.requireNonNullElse(reported.describeOpen(fields[1]), ""));
                 case "PLAIN", "PLAIN_NOWAIT" -> {
                     PlainCommand command = PlainCommand.of(fields);
                     boolean isAwaited = "PLAIN".equals(fields[0]);
@@ -174,35 +176,30 @@ final class BacktestSession implements AutoCloseable {
 
     private void write(BacktestRoutes.Reply reply) {
         pipe.reply()
-                .begin(BacktestPipe.PART)
-                .begin('[')
-                .number(reply.status())
-                .json(reply.headers())
-                .json(reply.body())
-                .end(']');
+                .append(BacktestPipe.PART)
+                .append(Json.array(reply.status(), new Json.Raw(reply.headers()), new Json.Raw(reply.body())));
     }
 
     /** An unknown ticker gets an empty response, and Python then asks the route. */
     private void writeBook(ReplicaBook book, int depth) {
-        JsonLine reply = pipe.reply().begin(BacktestPipe.PART);
+        StringBuilder reply = pipe.reply().append(BacktestPipe.PART);
         if (book != null) {
-            reply.number(bookSeqs.get(book.instrumentId()));
+            reply.append(bookSeqs.get(book.instrumentId()));
             writeLevels(book, book.bestBid(), depth);
             writeLevels(book, book.bestAsk(), depth);
         }
     }
 
     private void writeLevels(ReplicaBook book, ReplicaLevel best, int depth) {
-        JsonLine reply = pipe.reply().begin(BacktestPipe.FIELD);
+        StringBuilder reply = pipe.reply().append(BacktestPipe.FIELD);
         ReplicaLevel level = best;
         for (int left = depth; left > 0 && level != null; left--) {
-            reply.number(level.price(), book.priceDecimals());
-            if (level.fitsLong()) {
-                reply.number(level.quantity(), book.qtyDecimals());
-            } else {
-                reply.json(new BigDecimal(level.wideQuantity(), book.qtyDecimals()).toPlainString());
-            }
-            reply.number(level.count()).begin(' ');
+            String quantity = level.fitsLong()
+                    ? DecimalText.toString(level.quantity(), book.qtyDecimals())
+                    : new BigDecimal(level.wideQuantity(), book.qtyDecimals()).toPlainString();
+            reply.append(DecimalText.toString(level.price(), book.priceDecimals()))
+                    .append(',');
+            reply.append(quantity).append(',').append(level.count()).append(' ');
             level = level.next();
         }
     }

@@ -3,10 +3,13 @@ package org.tallystick.terminal.flow;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.tallystick.client.market.AccountPosition;
@@ -16,11 +19,12 @@ import org.tallystick.flow.paper.Drift;
 import org.tallystick.flow.paper.PaperFlow;
 import org.tallystick.flow.paper.PaperStatement;
 import org.tallystick.flow.paper.SimulatedMarket;
+import org.tallystick.terminal.console.Json;
 
 /** Collects what a strategy learns during a step, and writes it with the state of its account. */
 final class BacktestSteps {
     private final SimulatedMarket market;
-    private final JsonLine reply;
+    private final StringBuilder reply;
     private final String name;
     private final BacktestAccount account;
     private final PaperRows rows;
@@ -31,12 +35,12 @@ final class BacktestSteps {
     private final String currency;
 
     /** Fills and rejections stay until Python confirms them, since an interrupt may cost it a reply. */
-    private final Deque<String> news = new ArrayDeque<>();
+    private final Deque<Json.Raw> news = new ArrayDeque<>();
 
-    private final JsonLine mids = new JsonLine();
+    private final List<List<Object>> mids = new ArrayList<>();
     private long confirmedNews;
 
-    BacktestSteps(SimulatedMarket market, PaperFlow flow, String name, String statedCurrency, JsonLine reply)
+    BacktestSteps(SimulatedMarket market, PaperFlow flow, String name, String statedCurrency, StringBuilder reply)
             throws IOException {
         this.market = market;
         this.reply = reply;
@@ -48,26 +52,20 @@ final class BacktestSteps {
         books.forEach(book -> currencies.add(account.currencyOf(book.instrumentId())));
         currencies.remove("");
         currency = statedCurrency == null && currencies.size() <= 1 ? String.join("", currencies) : statedCurrency;
-        market.recording()
-                .onMid((id, timeNs, price) -> mids.begin('[')
-                        .number(id)
-                        .number(timeNs)
-                        .json(String.valueOf(price))
-                        .end(']'));
+        market.recording().onMid((id, timeNs, price) -> mids.add(Arrays.asList(id, timeNs, price)));
     }
 
     void writeHello(boolean isOnCluster) {
-        reply.begin(BacktestPipe.PART).begin('{').name("tickers").begin('[');
-        books.forEach(book -> reply.text(book.symbol()));
-        reply.end(']').name("currencies").begin('[');
-        currencies.forEach(reply::text);
-        reply.end(']');
-        rows.flow().queueModel().ifPresent(model -> reply.name("queue_model").text(model.toString()));
-        reply.name("cluster").json(Boolean.toString(isOnCluster)).end('}');
+        Map<String, Object> hello = new LinkedHashMap<>();
+        hello.put("tickers", books.stream().map(ReplicaBook::symbol).toList());
+        hello.put("currencies", currencies);
+        rows.flow().queueModel().ifPresent(model -> hello.put("queue_model", model.toString()));
+        hello.put("cluster", isOnCluster);
+        reply.append(BacktestPipe.PART).append(Json.of(hello));
     }
 
     void addNews(String json) {
-        news.add(json);
+        news.add(new Json.Raw(json));
     }
 
     /** Writes three fields. Python parses the first at each step, and the others when they are needed. */
@@ -82,73 +80,70 @@ final class BacktestSteps {
         PaperStatement statement = account.statement();
         BacktestAccount.Earnings earnings = account.earnings(currency, statement);
         List<AccountPosition> positions = account.positions();
-        reply.begin(BacktestPipe.PART).begin('[').number(market.nowNs()).number(market.rowsPlayed());
-        reply.text(earnings.profit().toPlainString())
-                .text(earnings.fees().toPlainString())
-                .begin('{');
-        writeQuantities(positions);
-        reply.end('}').begin('[');
-        for (String each : news) {
-            reply.json(each);
-        }
-        reply.end(']').json(Boolean.toString(market.isEnded())).end(']');
+        String state = Json.array(
+                market.nowNs(),
+                market.rowsPlayed(),
+                earnings.profit().toPlainString(),
+                earnings.fees().toPlainString(),
+                quantities(positions),
+                news,
+                market.isEnded());
 
-        reply.begin(BacktestPipe.FIELD).begin('{');
-        write("positions", positions, rows::describe);
-        write("balances", statement.funds(), PaperRows::describe);
-        write("margins", statement.positions(), PaperRows::describe);
-        write("close_outs", statement.closeOuts(), each -> rows.describe(each, account.id()));
-        write("deleveragings", statement.deleveragings(), each -> rows.describe(each, account.id()));
-        reply.name("turnover").text(account.turnover(currency).toPlainString());
-        reply.name("funding")
-                .text(account.funding(currency, statement).toPlainString())
-                .end('}');
-        writeStatistics(isResult);
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("positions", table(positions, rows::describe));
+        details.put("balances", table(statement.funds(), PaperRows::describe));
+        details.put("margins", table(statement.positions(), PaperRows::describe));
+        details.put("close_outs", table(statement.closeOuts(), each -> rows.describe(each, account.id())));
+        details.put("deleveragings", table(statement.deleveragings(), each -> rows.describe(each, account.id())));
+        details.put("turnover", account.turnover(currency).toPlainString());
+        details.put("funding", account.funding(currency, statement).toPlainString());
+        reply.append(BacktestPipe.PART).append(state);
+        reply.append(BacktestPipe.FIELD).append(Json.of(details));
+        reply.append(BacktestPipe.FIELD).append(statistics(isResult));
     }
 
-    /** A delisted instrument is flat, as at a gateway. It comes first, because another may have taken its symbol. */
-    private void writeQuantities(List<AccountPosition> positions) {
+    /** A delisted instrument is flat, as at a gateway. Another may have taken its symbol. */
+    private static Map<String, String> quantities(List<AccountPosition> positions) {
+        Map<String, String> quantities = new LinkedHashMap<>();
         for (AccountPosition position : positions) {
             if (position.book().isDelisted()) {
-                reply.name(position.book().symbol()).text("0");
+                quantities.putIfAbsent(position.book().symbol(), "0");
+            } else {
+                quantities.put(position.book().symbol(), position.quantity().toPlainString());
             }
         }
-        for (AccountPosition position : positions) {
-            if (!position.book().isDelisted()) {
-                reply.name(position.book().symbol()).text(position.quantity().toPlainString());
-            }
-        }
+        return quantities;
     }
 
-    private <T> void write(String field, List<T> items, Function<T, String[]> description) {
-        reply.name(field).begin('[');
+    private <T> List<Map<String, String>> table(List<T> items, Function<T, String[]> description) {
+        List<Map<String, String>> table = new ArrayList<>();
         for (T item : items) {
-            String[] row = description.apply(item);
-            reply.begin('{').name("account").text(name);
-            for (int i = 0; i < row.length; i += 2) {
-                if (!"account".equals(row[i])) {
-                    reply.name(row[i]).text(row[i + 1]);
-                }
+            String[] cells = description.apply(item);
+            Map<String, String> row = new LinkedHashMap<>();
+            row.put("account", name);
+            for (int i = 0; i < cells.length; i += 2) {
+                row.putIfAbsent(cells[i], cells[i + 1]);
             }
-            reply.end('}');
+            table.add(row);
         }
-        reply.end(']');
+        return table;
     }
 
-    private void writeStatistics(boolean isResult) {
-        reply.begin(BacktestPipe.FIELD).begin('[').number(account.orders()).number(account.filledOrders());
-        reply.begin('[').json(mids.take()).end(']').begin('{');
-        market.recording()
-                .forEachDistance((symbol, distance) -> reply.name(symbol).json(distance.toString()));
-        reply.end('}').begin('{');
-        if (isResult) {
-            for (Drift drift : market.recording().drift()) {
-                reply.name(drift.symbol()).begin('[').number(drift.steps()).number(drift.differing());
-                reply.text(drift.maxDistance().toPlainString())
-                        .text(drift.meanDistance().toPlainString())
-                        .end(']');
-            }
+    private String statistics(boolean isResult) {
+        Map<String, Object> distances = new LinkedHashMap<>();
+        market.recording().forEachDistance(distances::put);
+        Map<String, Object> drifts = new LinkedHashMap<>();
+        for (Drift drift : isResult ? market.recording().drift() : List.<Drift>of()) {
+            drifts.put(
+                    drift.symbol(),
+                    List.of(
+                            drift.steps(),
+                            drift.differing(),
+                            drift.maxDistance().toPlainString(),
+                            drift.meanDistance().toPlainString()));
         }
-        reply.end('}').end(']');
+        String json = Json.array(account.orders(), account.filledOrders(), mids, distances, drifts);
+        mids.clear();
+        return json;
     }
 }

@@ -23,6 +23,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.flow.paper.SimulatedMarket;
 import org.tallystick.gateway.LocalGateway;
+import org.tallystick.terminal.console.Json;
 
 /**
  * The fast path of a backtest: it sends plain commands straight to the engine. It has no rule of its own. The gateway's
@@ -146,8 +147,7 @@ final class PlainEntry implements SessionListener {
                         > 0) {
             awaitReports();
             if (!isRejected) {
-                return BacktestRoutes.Reply.of(
-                        "{\"cancelled\":".concat(Long.toString(cancelled)).concat("}"));
+                return BacktestRoutes.Reply.of(Json.of(Map.of("cancelled", cancelled)));
             }
         }
         return routes.command(command.question());

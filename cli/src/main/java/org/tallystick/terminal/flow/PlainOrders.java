@@ -26,7 +26,9 @@ import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.flow.paper.BacktestAccount;
+import org.tallystick.gateway.market.JsonFields;
 import org.tallystick.gateway.market.OrderJson;
+import org.tallystick.terminal.console.Json;
 
 /** Follows a strategy's orders in a feed, and describes its fills and its plain orders without the gateway's model. */
 final class PlainOrders implements DropCopyListener, EventHandler {
@@ -40,7 +42,7 @@ final class PlainOrders implements DropCopyListener, EventHandler {
     private final Map<Long, Order> live = new LinkedHashMap<>();
 
     private final Map<String, Order> byName = new HashMap<>();
-    private final JsonLine json = new JsonLine();
+
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final OrderReplacedDecoder replaced = new OrderReplacedDecoder();
     private Consumer<String> onFill = fill -> {};
@@ -56,7 +58,18 @@ final class PlainOrders implements DropCopyListener, EventHandler {
         long logPosition;
 
         /** Those of its last transaction. */
-        final List<String> fills = new ArrayList<>();
+        final List<Json.Raw> fills = new ArrayList<>();
+    }
+
+    private static final class Fields implements JsonFields {
+        final Map<String, Object> values = new LinkedHashMap<>();
+
+        @Override
+        public void put(String name, Object value) {
+            if (value != null) {
+                values.put(name, value);
+            }
+        }
     }
 
     /** The orders of this session are plain. */
@@ -108,7 +121,7 @@ final class PlainOrders implements DropCopyListener, EventHandler {
             order.notional = order.notional.add(
                     BigDecimal.valueOf(report.lastPx()).multiply(BigDecimal.valueOf(report.lastQty())));
             String fill = fill(order, report);
-            order.fills.add(fill);
+            order.fills.add(new Json.Raw(fill));
             onFill.accept(fill);
         } else if (kind == ExecType.RESTATED && report.restateReason() != RestateReason.NULL_VAL
                 || kind == ExecType.REPLACED && (order.openQty == 0 || !order.name.equals(nameOf(report)))) {
@@ -159,14 +172,17 @@ final class PlainOrders implements DropCopyListener, EventHandler {
 
     @Override
     public void onTradeBustReport(int participantId, TradeBustReportDecoder report) {
-        json.begin('{').name("tradeID").decimal(report.tradeId(), 0);
-        json.name("side").text(report.side().name());
-        onFill.accept(json.name("busted").json("true").end('}').take());
+        Fields json = new Fields();
+        json.putDecimal("tradeID", report.tradeId(), 0);
+        json.put("side", report.side().name());
+        json.put("busted", true);
+        onFill.accept(Json.of(json.values));
     }
 
     @Override
     public void onMmpReport(int participantId, MmpReportDecoder report) {
-        json.begin('{').put("seq", feed.seq());
+        Fields json = new Fields();
+        json.put("seq", feed.seq());
         json.putTime("time", feed.timeNs());
         json.put("accountID", report.accountId());
         if (report.instrumentId() > 0) {
@@ -180,7 +196,7 @@ final class PlainOrders implements DropCopyListener, EventHandler {
         if (report.frozenUntil() != ABSENT) {
             json.putTime("frozenUntil", report.frozenUntil());
         }
-        onFill.accept(json.end('}').take());
+        onFill.accept(Json.of(json.values));
     }
 
     private String fill(Order order, ExecutionReportDecoder report) {
@@ -191,7 +207,7 @@ final class PlainOrders implements DropCopyListener, EventHandler {
                 BigDecimal.valueOf(report.lastQty(), book.qtyDecimals()),
                 cleared == null ? null : cleared.quote().amount(report.fee() == ABSENT ? 0 : report.fee()));
         String currency = fee == null ? "" : account.currencyOf(book.instrumentId());
-        begin(order, book, nameOf(report));
+        Fields json = begin(order, book, nameOf(report));
         order.writeFill(
                 json,
                 report.tradeId(),
@@ -200,17 +216,14 @@ final class PlainOrders implements DropCopyListener, EventHandler {
                 report.aggressor().name(),
                 fee == null ? null : fee.toPlainString(),
                 currency.isEmpty() ? null : currency);
-        return json.end('}').take();
+        return Json.of(json.values);
     }
 
     /** The answer to the command that has just changed a plain order. */
     String describe(Order order) {
-        write(order);
-        json.name("fills").begin('[');
-        for (String fill : order.fills) {
-            json.json(fill);
-        }
-        return json.end(']').end('}').take();
+        Map<String, Object> json = fieldsOf(order);
+        json.put("fills", order.fills);
+        return Json.of(json);
     }
 
     /** The live orders in an instrument, or in all for an empty ticker. Null if only the gateway can list them. */
@@ -218,33 +231,33 @@ final class PlainOrders implements DropCopyListener, EventHandler {
         if (!ticker.isEmpty() && feed.book(ticker) == null) {
             return null;
         }
-        json.begin('[');
+        List<Map<String, Object>> open = new ArrayList<>();
         for (Order order : live.values()) {
             if (order.book == null) {
-                json.clear();
+
                 return null;
             }
             if (ticker.isEmpty() || ticker.equals(order.book.symbol())) {
-                write(order);
-                json.end('}');
+                open.add(fieldsOf(order));
             }
         }
-        return json.end(']').take();
+        return Json.of(open);
     }
 
-    private void write(Order order) {
-        begin(order, order.book, order.name);
+    private static Map<String, Object> fieldsOf(Order order) {
+        Fields json = begin(order, order.book, order.name);
         order.writeOrder(json);
         if (order.openQty > 0) {
             long ahead = order.book.level(order.bookSide, order.limit).quantityAhead(order.orderId);
             json.putDecimal("queueAhead", ahead, order.book.qtyDecimals());
         }
+        return json.values;
     }
 
     /** Ticker and client order id can change while an order is live. */
-    private void begin(Order order, ReplicaBook book, String name) {
+    private static Fields begin(Order order, ReplicaBook book, String name) {
         order.instrument(book.instrumentId(), book.symbol(), book.priceDecimals(), book.qtyDecimals());
         order.clientId = name.isEmpty() ? null : name;
-        json.begin('{');
+        return new Fields();
     }
 }

@@ -7,7 +7,7 @@ import org.tallystick.gateway.http.ApiText;
 
 /**
  * Writes an order or a fill as the HTTP API has them. The gateway sets the fields from table rows, and a backtest from execution
- * reports. This class must load neither Jackson nor the tables, which would delay the start of every backtest.
+ * reports. This class must load neither Jackson's mapper nor the tables, which would delay the start of every backtest.
  *
  * <p>Prices and quantities are in units of their decimals. An absent value is null or {@link Long#MIN_VALUE}.
  */
