@@ -59,7 +59,6 @@
     <logback.version>1.6.6</logback.version>
     <prometheus.version>1.10.0</prometheus.version>
     <progressbar.version>0.10.2</progressbar.version>
-    <commons.text.version>1.15.0</commons.text.version>
     <chardet.version>2.5.2</chardet.version>
     <commons.compress.version>1.28.0</commons.compress.version>
     <xz.version>1.12</xz.version>
@@ -282,11 +281,6 @@
         <groupId>me.tongfei</groupId>
         <artifactId>progressbar</artifactId>
         <version>${progressbar.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.commons</groupId>
-        <artifactId>commons-text</artifactId>
-        <version>${commons.text.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.albfernandez</groupId>

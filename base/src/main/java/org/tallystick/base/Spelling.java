@@ -65,6 +65,7 @@ public final class Spelling {
 
     /**
      * {@return the insertions, removals, changes and swaps of two neighbours that lead from one short text to the other}
+     * Commons Text has this too, but the traders' library, which suggests words for calendars, must not depend on it.
      *
      * @param one   any
      * @param other any

@@ -84,7 +84,7 @@ class ModuleArrowsTest {
                     "terminal",
                     "metrics codecs engine node client-api embedded flow connector store archive-tools feed gateway fix perf"
                             + " admin gateway-common binary",
-                    "org.HdrHistogram picocli org.jline ch.qos.logback quickfix" + JACKSON));
+                    "org.HdrHistogram picocli org.jline me.tongfei.progressbar ch.qos.logback quickfix" + JACKSON));
 
     private static final String FOR_ALL = "java javax org.w3c.dom org.xml.sax org.agrona ";
     private static final Pattern DEPENDENCY = Pattern.compile(

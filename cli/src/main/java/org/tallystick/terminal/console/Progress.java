@@ -4,17 +4,21 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.DecimalFormat;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import me.tongfei.progressbar.DelegatingProgressBarConsumer;
+import me.tongfei.progressbar.ProgressBar;
+import me.tongfei.progressbar.ProgressBarStyle;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.flow.run.SessionRunner;
 
 /** A line on standard error that says how far a job is, if that is a terminal; removed when the job ends. */
 public final class Progress implements JobProgress, AutoCloseable {
-    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int INTERVAL_MS = 100;
     private static final long BEFORE_ESTIMATE_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
-    private static final int BAR_LENGTH = 30;
-    private static final long SECONDS_SHOWN = 100;
+    private static final int LINE_LENGTH = 100;
     private static final String REMOVE_LINE = "\r\u001b[K";
 
     private final PrintWriter err;
@@ -23,9 +27,9 @@ public final class Progress implements JobProgress, AutoCloseable {
     private String unit;
     private long total;
     private long beginNs = System.nanoTime();
-    private long shownNs = beginNs;
+    private long clearedNs = beginNs;
     private long heardNs = beginNs;
-    private boolean isStageShown = true;
+    private ProgressBar bar;
     private boolean isOnScreen;
     private String estimated;
     private boolean isEstimated;
@@ -57,9 +61,9 @@ public final class Progress implements JobProgress, AutoCloseable {
     @Override
     public void onProgress(final String stage, final String stageUnit, final long done, final long stageTotal) {
         if (!stage.equals(job)) {
+            closeBar();
             job = stage;
             beginNs = heardNs;
-            isStageShown = false;
             isEstimated = false;
         }
         heardNs = System.nanoTime();
@@ -87,19 +91,45 @@ public final class Progress implements JobProgress, AutoCloseable {
         onProgress(stage, stage.endsWith(SessionRunner.READING) ? "events" : "bytes", done, stageTotal);
     }
 
-    /** Says that so much is done; shown ten times a second at most, and when a stage begins. */
+    /** Says that so much is done. A quick job shows no bar, and so does not wait for the library to load. */
     public void show(final long done) {
         if (!isShown) {
             return;
         }
-        final long now = System.nanoTime();
-        if (!isStageShown || now - shownNs >= INTERVAL_NS) {
-            isStageShown = true;
-            shownNs = now;
-            isOnScreen = true;
-            PlainWriter.raw(err).print(REMOVE_LINE);
-            err.print(line(job, unit, done, total, now - beginNs));
-            err.flush();
+        if (bar != null) {
+            bar.maxHint(total > 0 ? total : -1).stepTo(done);
+        } else if (unit.isEmpty()) {
+            draw(job + " ...");
+        } else if (System.nanoTime() - clearedNs >= TimeUnit.MILLISECONDS.toNanos(INTERVAL_MS)) {
+            bar = ProgressBar.builder()
+                    .setTaskName(job)
+                    .setUnit(" " + unit, 1)
+                    .setInitialMax(total > 0 ? total : -1)
+                    .startsFrom(done, Duration.ofNanos(System.nanoTime() - beginNs))
+                    .showSpeed(new DecimalFormat("#,##0"))
+                    .setStyle(ProgressBarStyle.ASCII)
+                    .setUpdateIntervalMillis(INTERVAL_MS)
+                    .setConsumer(new DelegatingProgressBarConsumer(this::draw, LINE_LENGTH))
+                    .build();
+        }
+    }
+
+    private void draw(final String line) {
+        isOnScreen = true;
+        PlainWriter.raw(err).print(REMOVE_LINE);
+        err.print(line);
+        err.flush();
+    }
+
+    /** The library waits for its thread to draw a last time, and would swallow an interrupt. */
+    private void closeBar() {
+        if (bar != null) {
+            final boolean isInterrupted = Thread.interrupted();
+            bar.close();
+            bar = null;
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 
@@ -110,41 +140,13 @@ public final class Progress implements JobProgress, AutoCloseable {
 
     /** Removes the line, so that something else can be printed. */
     public void clear() {
+        closeBar();
         if (isOnScreen) {
+            clearedNs = System.nanoTime();
             isOnScreen = false;
             PlainWriter.raw(err).print(REMOVE_LINE);
             err.flush();
         }
-    }
-
-    public static String line(
-            final String job, final String unit, final long done, final long total, final long elapsedNs) {
-        if (unit.isEmpty()) {
-            return job + " ...";
-        }
-        final double share = total <= 0 ? 0 : Math.min(1, (double) done / total);
-        final int filled = (int) (share * BAR_LENGTH);
-        final double perSecond = done * 1e9 / Math.max(1, elapsedNs);
-        return String.format(
-                        Locale.ROOT,
-                        "%s [%s%s] %3.0f %%  %,d %s  %,.0f a second",
-                        job,
-                        "#".repeat(filled),
-                        ".".repeat(BAR_LENGTH - filled),
-                        share * 100,
-                        done,
-                        unit,
-                        perSecond)
-                + left(total - done, perSecond);
-    }
-
-    /** An estimate of the time that the rest takes, if it goes on as it went. */
-    private static String left(final long units, final double perSecond) {
-        if (units <= 0 || perSecond <= 0) {
-            return "";
-        }
-        final long seconds = (long) Math.ceil(units / perSecond);
-        return seconds < SECONDS_SHOWN ? "  " + seconds + " s left" : "  " + (seconds + 59) / 60 + " min left";
     }
 
     /** Java tells of standard input and output only; Linux tells of standard error, too. */

@@ -9,59 +9,59 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 final class ProgressTest {
-    @Test
-    void shouldSayHowFarTheJobIs() {
-        assertEquals(
-                "generating [###############...............]  50 %  1,500,000 rows  750,000 a second  2 s left",
-                Progress.line("generating", "rows", 1_500_000, 3_000_000, 2_000_000_000L));
+    private static final String REMOVE_LINE = "\r\u001b[K";
+
+    private final StringWriter err = new StringWriter();
+
+    private Progress begin(boolean isTerminal) {
+        return new Progress(new PrintWriter(err), "starting", "bytes", 0, isTerminal);
     }
 
-    @Test
-    void shouldEstimateLongTimesInMinutes() {
-        assertTrue(Progress.line("reading", "bytes", 1, 100, 1_000_000_000L).endsWith("  1 a second  99 s left"));
-        assertTrue(Progress.line("reading", "bytes", 1, 122, 1_000_000_000L).endsWith("  1 a second  3 min left"));
-        assertTrue(Progress.line("reading", "bytes", 0, 122, 1_000_000_000L).endsWith("  0 a second"));
-    }
-
-    @Test
-    void shouldNotGoBeyondTheEnd() {
-        assertEquals(
-                "reading [##############################] 100 %  12 bytes  12 a second",
-                Progress.line("reading", "bytes", 12, 10, 1_000_000_000L));
-    }
-
-    @Test
-    void shouldShowTheStageOfAJobAndRemoveItsLine() {
-        StringWriter err = new StringWriter();
-        try (Progress progress = new Progress(new PrintWriter(err), "starting", "bytes", 0, true)) {
-            long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-            while (err.toString().isEmpty() && System.nanoTime() < deadlineNs) {
-                progress.onProgress("sending", "bytes", 25, 100);
-                Thread.onSpinWait();
-            }
-            assertTrue(err.toString().startsWith("\r\u001b[Ksending [#######....."), err::toString);
-            assertTrue(err.toString().contains(" 25 %  25 bytes  "), err::toString);
+    private void reportUntilShown(Progress progress, String stage) {
+        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+        while (!err.toString().contains(stage) && System.nanoTime() < deadlineNs) {
+            progress.onProgress(stage, "bytes", 25, 100);
+            Thread.yield();
         }
-        assertTrue(err.toString().endsWith("\r\u001b[K"), err::toString);
     }
 
     @Test
-    void shouldShowAtOnceWhichStageBegins() {
-        StringWriter err = new StringWriter();
-        try (Progress progress = new Progress(new PrintWriter(err), "starting", "events", 0, true)) {
+    void shouldShowEachStageOfAJobAndRemoveItsLine() {
+        try (Progress progress = begin(true)) {
+            reportUntilShown(progress, "sending");
+            reportUntilShown(progress, "reading");
+        }
+
+        assertTrue(err.toString().startsWith(REMOVE_LINE + "sending  25% [="), err::toString);
+        assertTrue(err.toString().contains(" 25/100 bytes "), err::toString);
+        assertTrue(err.toString().contains(REMOVE_LINE + "reading  25% [="), err::toString);
+        assertTrue(err.toString().endsWith(REMOVE_LINE), err::toString);
+    }
+
+    @Test
+    void shouldShowAStageWithoutUnitsAtOnce() {
+        try (Progress progress = begin(true)) {
             progress.onProgress("opening a store", "", 0, 0);
-            progress.onProgress("exporting", "events", 0, 100);
 
-            assertEquals(
-                    "\r\u001b[Kopening a store ...\r\u001b[Kexporting [..............................]   0 %  0 events",
-                    err.toString().split(",|  0 a second")[0]);
+            assertEquals(REMOVE_LINE + "opening a store ...", err.toString());
         }
+    }
+
+    @Test
+    void shouldKeepAnInterrupt() {
+        try (Progress progress = begin(true)) {
+            reportUntilShown(progress, "sending");
+            Thread.currentThread().interrupt();
+        }
+
+        assertTrue(Thread.interrupted());
+        assertTrue(err.toString().endsWith(REMOVE_LINE), err::toString);
     }
 
     @Test
     void shouldShowNothingWhereThereIsNoTerminal() {
-        StringWriter err = new StringWriter();
-        try (Progress progress = new Progress(new PrintWriter(err), "starting", "bytes", 0, false)) {
+        try (Progress progress = begin(false)) {
+            progress.onProgress("opening a store", "", 0, 0);
             progress.onProgress("sending", "bytes", 25, 100);
         }
         assertEquals("", err.toString());

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import org.tallystick.base.Spelling;
 
 /** Finds the word that a calendar file means, and suggests near ones where it means none. */
 final class Words {
@@ -67,7 +68,7 @@ final class Words {
             return "";
         }
         String word = OTHER_NAMES.getOrDefault(key(text), lastPart(text));
-        ToIntFunction<String> distance = name -> distance(word, lastPart(name));
+        ToIntFunction<String> distance = name -> Spelling.distance(word, lastPart(name));
         int least = names.stream().mapToInt(distance).min().orElseThrow();
         boolean isMisspelt = least <= word.length() / 3;
         String near = names.stream()
@@ -84,26 +85,5 @@ final class Words {
 
     private static String lastPart(String name) {
         return key(name.substring(name.lastIndexOf('/') + 1));
-    }
-
-    /** Insertions, removals, changes and swaps of two neighbours that lead from one word to the other. */
-    private static int distance(String one, String other) {
-        int[][] edits = new int[one.length() + 1][other.length() + 1];
-        for (int i = 0; i <= one.length(); i++) {
-            for (int j = 0; j <= other.length(); j++) {
-                edits[i][j] = i == 0 || j == 0
-                        ? i + j
-                        : Math.min(
-                                edits[i - 1][j - 1] + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1),
-                                Math.min(edits[i - 1][j], edits[i][j - 1]) + 1);
-                if (i > 1
-                        && j > 1
-                        && one.charAt(i - 1) == other.charAt(j - 2)
-                        && one.charAt(i - 2) == other.charAt(j - 1)) {
-                    edits[i][j] = Math.min(edits[i][j], edits[i - 2][j - 2] + 1);
-                }
-            }
-        }
-        return edits[one.length()][other.length()];
     }
 }
