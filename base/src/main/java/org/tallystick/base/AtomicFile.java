@@ -3,6 +3,7 @@ package org.tallystick.base;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -74,18 +75,50 @@ public final class AtomicFile implements Closeable {
     }
 
     /**
+     * Writes the draft, commits and closes.
+     *
+     * @param text all of the new file, which is stored as UTF-8
+     * @throws IOException if the file was not replaced
+     */
+    public void write(CharSequence text) throws IOException {
+        write(text.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
      * Gives the draft the file's name.
      *
      * @throws IOException if the file was not replaced
      */
     public void commit() throws IOException {
         if (isForced) {
-            force(draft);
+            renameForced(draft, file);
+        } else {
+            rename(draft, file);
         }
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        if (isForced) {
-            force(file.toAbsolutePath().getParent());
-        }
+    }
+
+    /**
+     * Renames a file, a link or a directory in one step, and replaces a file of that name.
+     *
+     * @param from the present name
+     * @param to the new name, on the same file system
+     * @throws IOException if nothing was renamed
+     */
+    public static void rename(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /**
+     * Renames so that both the content and the new name survive a power cut.
+     *
+     * @param from the present name
+     * @param to the new name, on the same file system
+     * @throws IOException if it was not renamed, or cannot be forced
+     */
+    public static void renameForced(Path from, Path to) throws IOException {
+        force(from);
+        rename(from, to);
+        force(to.toAbsolutePath().getParent());
     }
 
     /**

@@ -10,7 +10,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.LocalDateTime;
 import java.util.ArrayDeque;
@@ -33,7 +32,6 @@ import java.util.zip.ZipOutputStream;
 import org.agrona.IoUtil;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.base.AtomicFile;
-import org.tallystick.node.storage.DataFolder;
 
 /** What a backup holds beside the record: settings, file-based API tokens and the seal. Earlier releases wrote none. */
 public final class Attachments {
@@ -111,7 +109,7 @@ public final class Attachments {
         if (!tokens.isEmpty() && Files.notExists(gateway.resolve(TOKENS_FOLDER))) {
             Path draft = emptyDraft(gateway.resolve(TOKENS_FOLDER));
             addMissing(draft, tokens);
-            commit(draft, gateway.resolve(TOKENS_FOLDER));
+            AtomicFile.renameForced(draft, gateway.resolve(TOKENS_FOLDER));
         }
     }
 
@@ -135,7 +133,7 @@ public final class Attachments {
                 restoreGeneration(
                         each, Files.createDirectories(draft.resolve(each.seal().folder())));
             }
-            commit(draft, whole);
+            AtomicFile.renameForced(draft, whole);
         }
         // A sealer rejects a checkpoint without its state file, so it cannot start between these two.
         List<Path> files = new ArrayList<>(BackupFolder.list(whole, ".*"));
@@ -143,7 +141,7 @@ public final class Attachments {
                 file -> file.endsWith(SealFolder.CHECKPOINT) ? 0 : file.endsWith(SealFolder.STATE) ? 2 : 1));
         boolean isInUse = SealFolder.exists(seal);
         for (Path file : isInUse ? List.<Path>of() : files) {
-            commit(file, seal.resolve(file.getFileName()));
+            AtomicFile.renameForced(file, seal.resolve(file.getFileName()));
         }
         IoUtil.delete(whole.toFile(), false);
         return !isInUse;
@@ -248,12 +246,6 @@ public final class Attachments {
         Path draft = target.resolveSibling(target.getFileName() + AtomicFile.DRAFT);
         IoUtil.delete(draft.toFile(), false);
         return Files.createDirectories(draft);
-    }
-
-    private static void commit(Path draft, Path target) throws IOException {
-        DataFolder.force(draft);
-        Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
-        DataFolder.force(target.toAbsolutePath().getParent());
     }
 
     /** Writes those of some files that a directory lacks: each whole, forced to the disk, and for its owner only. */

@@ -9,7 +9,6 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
@@ -18,7 +17,7 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 import java.util.zip.Checksum;
-import org.tallystick.node.storage.DataFolder;
+import org.tallystick.base.AtomicFile;
 
 /**
  * Every step by which an incremental backup changes the disk. Any of them can fail, and the process can end between any
@@ -57,12 +56,12 @@ class Disk {
     }
 
     void rename(Path draft, Path file) throws IOException {
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.rename(draft, file);
     }
 
     /** Forces the names in a folder to the disk. */
     void force(Path folder) throws IOException {
-        DataFolder.force(folder);
+        AtomicFile.force(folder);
     }
 
     void delete(Path file) throws IOException {

@@ -9,9 +9,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.base.OwnerOnly;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.events.AssetDefinedDecoder;
@@ -30,7 +30,7 @@ final class ReplayFiles implements FrameHandler, Closeable {
 
     private final Path folder;
     private final ExchangeEngine engine;
-    private final Path unfinishedBook;
+    private final AtomicFile book;
     private final Lines trades;
     private final Lines events;
     private final FrameLines lines = new FrameLines();
@@ -48,8 +48,7 @@ final class ReplayFiles implements FrameHandler, Closeable {
     ReplayFiles(Path folder, ExchangeEngine engine, boolean hasEvents) throws IOException {
         this.folder = folder;
         this.engine = engine;
-        this.unfinishedBook = folder.resolve("book.csv.part");
-        OwnerOnly.createDirectory(folder);
+        book = AtomicFile.of(OwnerOnly.createDirectory(folder).resolve("book.csv"), ".part");
         for (String earlier : List.of("trades.csv", "busts.csv", "book.csv", "events.txt", "summary.json")) {
             Files.deleteIfExists(folder.resolve(earlier));
         }
@@ -152,14 +151,14 @@ final class ReplayFiles implements FrameHandler, Closeable {
         if (events != null) {
             events.complete();
         }
-        BookCsv.write(engine, List.of(), unfinishedBook);
-        Files.move(unfinishedBook, folder.resolve("book.csv"), StandardCopyOption.REPLACE_EXISTING);
+        BookCsv.write(engine, List.of(), book.draft());
+        book.commit();
         WholeFile.write(folder.resolve("summary.json"), summary + "\n");
     }
 
     @Override
     public void close() throws IOException {
-        Files.deleteIfExists(unfinishedBook);
+        book.close();
         trades.close();
         if (busts != null) {
             busts.close();
@@ -171,29 +170,25 @@ final class ReplayFiles implements FrameHandler, Closeable {
 
     /** A file of lines, which has another name until it is complete. */
     private final class Lines implements Closeable {
-        private final Path file;
-        private final Path unfinished;
+        private final AtomicFile file;
         private BufferedWriter out;
 
         private Lines(String name) throws IOException {
-            file = folder.resolve(name);
-            unfinished = folder.resolve(name + ".part");
+            file = AtomicFile.of(folder.resolve(name), ".part");
             out = open();
         }
 
         private BufferedWriter open() throws IOException {
             return new BufferedWriter(new OutputStreamWriter(
-                    Files.newOutputStream(OwnerOnly.claimFile(unfinished)), StandardCharsets.US_ASCII));
+                    Files.newOutputStream(OwnerOnly.claimFile(file.draft())), StandardCharsets.US_ASCII));
         }
 
         /** Writes the lines so far anew, with more columns. */
         private void addColumns(String heading) {
             try {
                 out.close();
-                Path narrow = Files.move(
-                        unfinished,
-                        folder.resolve(file.getFileName() + ".narrow.part"),
-                        StandardCopyOption.REPLACE_EXISTING);
+                Path narrow = folder.resolve("trades.csv.narrow.part");
+                AtomicFile.rename(file.draft(), narrow);
                 out = open();
                 try (BufferedReader in = Files.newBufferedReader(narrow, StandardCharsets.US_ASCII)) {
                     String empty = heading.replaceAll("[^,]", "");
@@ -221,13 +216,13 @@ final class ReplayFiles implements FrameHandler, Closeable {
 
         private void complete() throws IOException {
             out.close();
-            Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
+            file.commit();
         }
 
         @Override
         public void close() throws IOException {
             out.close();
-            Files.deleteIfExists(unfinished);
+            file.close();
         }
     }
 }

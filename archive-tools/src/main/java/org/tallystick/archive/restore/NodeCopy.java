@@ -25,6 +25,7 @@ import org.tallystick.archive.source.LogEntry;
 import org.tallystick.archive.source.LogReader;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.base.OwnerOnly;
 import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.codecs.HighWaterMarkFormat;
@@ -194,8 +195,8 @@ final class NodeCopy implements AutoCloseable {
         try (NodeStateFile vote = new NodeStateFile(folder.cluster().toFile(), true, 2)) {
             vote.proposeMaxCandidateTermId(terms.lastId(), logEnd, System.currentTimeMillis());
         }
-        DataFolder.force(folder.archive());
-        DataFolder.force(folder.cluster());
+        AtomicFile.force(folder.archive());
+        AtomicFile.force(folder.cluster());
         EventStreamPoint end = span.eventsTo();
         HighWaterMarkFile.read(folder.path(), true)
                 .write(new HighWaterMark(

@@ -8,7 +8,6 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,7 +20,6 @@ import org.tallystick.archive.proof.SealOrigin;
 import org.tallystick.base.AtomicFile;
 import org.tallystick.client.seal.SealText;
 import org.tallystick.client.seal.SignedCheckpoint;
-import org.tallystick.node.storage.DataFolder;
 
 /**
  * The folder of a seal for its one writer: the lock, files that survive a loss of power, and the change of generations.
@@ -93,7 +91,7 @@ final class SealFiles implements AutoCloseable {
         if (SealFolder.exists(folder.resolve(DRAFT))) {
             retire();
             Files.move(folder.resolve(DRAFT), folder.resolve(ARRIVING));
-            DataFolder.force(folder);
+            AtomicFile.force(folder);
         }
         Path arriving = folder.resolve(ARRIVING);
         if (Files.exists(arriving)) {
@@ -105,9 +103,9 @@ final class SealFiles implements AutoCloseable {
             // Readers take the state for a sign that all else is there.
             Collections.reverse(files);
             for (Path file : files) {
-                Files.move(file, folder.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+                AtomicFile.rename(file, folder.resolve(file.getFileName()));
             }
-            DataFolder.force(folder);
+            AtomicFile.force(folder);
             IoUtil.delete(arriving.toFile(), false);
         }
         IoUtil.delete(folder.resolve(DRAFT).toFile(), false);
@@ -130,7 +128,7 @@ final class SealFiles implements AutoCloseable {
 
     void beginDraft() throws IOException {
         Files.createDirectories(folder.resolve(DRAFT));
-        DataFolder.force(folder);
+        AtomicFile.force(folder);
         isDrafting = true;
     }
 
@@ -154,10 +152,10 @@ final class SealFiles implements AutoCloseable {
         Path copy = Files.createDirectory(freeFolder(target(), generation.checkpoint()));
         for (String name : OF_A_GENERATION) {
             if (Files.exists(generation.path().resolve(name))) {
-                DataFolder.force(Files.copy(generation.path().resolve(name), copy.resolve(name)));
+                AtomicFile.force(Files.copy(generation.path().resolve(name), copy.resolve(name)));
             }
         }
-        DataFolder.force(copy);
+        AtomicFile.force(copy);
     }
 
     /** The newest checkpoint that a folder has published; null if there is none. */
@@ -184,7 +182,7 @@ final class SealFiles implements AutoCloseable {
         SignedCheckpoint last = lastIn(folder);
         if (last != null) {
             Files.createDirectories(Path.of(freeFolder(folder, last) + UNFINISHED));
-            DataFolder.force(folder);
+            AtomicFile.force(folder);
             finishRetiring();
         }
     }
@@ -198,9 +196,9 @@ final class SealFiles implements AutoCloseable {
                         Files.move(folder.resolve(file), part.resolve(file));
                     }
                 }
-                DataFolder.force(part);
+                AtomicFile.force(part);
                 Files.move(part, folder.resolve(name.substring(0, name.length() - UNFINISHED.length())));
-                DataFolder.force(folder);
+                AtomicFile.force(folder);
             }
         }
     }

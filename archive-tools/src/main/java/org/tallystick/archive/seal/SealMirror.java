@@ -14,7 +14,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -238,7 +237,7 @@ public final class SealMirror implements AutoCloseable {
         }
         Path link = home.resolve("next");
         Files.deleteIfExists(link);
-        Files.move(Files.createSymbolicLink(link, next.getFileName()), folder(), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.rename(Files.createSymbolicLink(link, next.getFileName()), folder());
         IoUtil.delete(home.resolve(isFirstInUse ? "a" : "b").toFile(), false);
     }
 

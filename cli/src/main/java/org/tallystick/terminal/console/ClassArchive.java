@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -13,6 +12,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.agrona.IoUtil;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.base.InheritedCollector;
 
 /**
@@ -104,10 +105,7 @@ public final class ClassArchive {
         Runtime.getRuntime().addShutdownHook(new Thread(dump::destroyForcibly));
         if (dump.waitFor(DUMP_TIMEOUT_S, TimeUnit.SECONDS) && dump.exitValue() == 0) {
             // A JVM may crash on an archive that is incomplete.
-            try (FileChannel file = FileChannel.open(draft)) {
-                file.force(true);
-            }
-            Files.move(draft, archive, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.renameForced(draft, archive);
         }
     }
 
@@ -117,9 +115,6 @@ public final class ClassArchive {
                 .filter(folder -> folder.getName().matches("classes-\\d+"))
                 .sorted(Comparator.comparingLong(File::lastModified).reversed())
                 .skip(KEPT_FOLDERS)
-                .forEach(folder -> {
-                    Stream.ofNullable(folder.listFiles()).flatMap(Stream::of).forEach(File::delete);
-                    folder.delete();
-                });
+                .forEach(folder -> IoUtil.delete(folder, true));
     }
 }

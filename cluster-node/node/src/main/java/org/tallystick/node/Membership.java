@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.status.PeerView;
 import org.tallystick.node.storage.DataCheck;
@@ -150,7 +151,7 @@ public final class Membership {
         try (DataFolder taken = take()) {
             LogEnd end = logEnd(taken);
             Files.writeString(folder.resolve(RETIRED), "This member has left its cluster. Receipt: " + end + "\n");
-            DataFolder.force(folder);
+            AtomicFile.force(folder);
             return end;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write to " + folder + ": " + e.getMessage(), e);

@@ -86,9 +86,7 @@ public final class SettingsNote {
     }
 
     public static void writeClusterId(Path cluster, long clusterId) throws IOException {
-        AtomicFile.ownerOnly(cluster.resolve(CLUSTER_ID))
-                .forced()
-                .write((clusterId + "\n").getBytes(StandardCharsets.US_ASCII));
+        AtomicFile.ownerOnly(cluster.resolve(CLUSTER_ID)).forced().write(clusterId + "\n");
     }
 
     /** Returns the id stored in a local cluster's directory, or 0 if there is no valid one. */

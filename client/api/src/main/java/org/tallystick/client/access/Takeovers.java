@@ -2,7 +2,6 @@ package org.tallystick.client.access;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
@@ -15,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.codecs.InternalApi;
 
 /**
@@ -100,9 +100,10 @@ public final class Takeovers {
     private void save(long clusterId, long takeoverId) {
         Path file = folder == null ? null : folder.resolve(HexFormat.of().toHexDigits(clusterId) + "-" + takeoverId);
         if (file != null && !Files.exists(file)) {
-            try (FileChannel entries = FileChannel.open(Files.createDirectories(folder, OWNER_ONLY))) {
+            try {
+                Files.createDirectories(folder, OWNER_ONLY);
                 Files.write(file, new byte[0]);
-                entries.force(true);
+                AtomicFile.force(folder);
             } catch (IOException e) {
                 warnings.accept("cannot write " + file + ", so the old site is not refused after a restart: " + e);
             }

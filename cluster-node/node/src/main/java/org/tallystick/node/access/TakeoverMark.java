@@ -22,7 +22,6 @@ import org.tallystick.base.AtomicFile;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.node.Member;
-import org.tallystick.node.storage.DataFolder;
 
 /**
  * The signed statement that another site has taken over a cluster. It is one line, in a file or on a member's first port.
@@ -114,8 +113,8 @@ public record TakeoverMark(
             // Several members may write the same mark to one backup at once.
             AtomicFile.of(file, "." + UUID.randomUUID() + AtomicFile.DRAFT)
                     .forced()
-                    .write((line() + "\n").getBytes(StandardCharsets.UTF_8));
-            DataFolder.force(owner);
+                    .write(line() + "\n");
+            AtomicFile.force(owner);
         }
         return file;
     }

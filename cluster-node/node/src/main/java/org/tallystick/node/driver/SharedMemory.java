@@ -9,7 +9,6 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.agrona.IoUtil;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.base.Daemons;
 import org.tallystick.base.OwnerOnly;
 
@@ -77,7 +77,7 @@ public final class SharedMemory implements AutoCloseable {
             FileChannel channel = FileChannel.open(draft, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             channel.lock();
             // Nobody ever sees it without its lock.
-            Files.move(draft, lockOf(path), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.rename(draft, lockOf(path));
             return new SharedMemory(path, channel);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot lock " + path + ": " + e.getMessage(), e);

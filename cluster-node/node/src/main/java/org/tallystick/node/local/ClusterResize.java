@@ -69,9 +69,7 @@ public final class ClusterResize {
         }
 
         void write(Path folder) throws IOException {
-            AtomicFile.of(folder.resolve(PLAN), AtomicFile.DRAFT)
-                    .forced()
-                    .write((from + " to " + to + "\n").getBytes(StandardCharsets.US_ASCII));
+            AtomicFile.of(folder.resolve(PLAN), AtomicFile.DRAFT).forced().write(from + " to " + to + "\n");
         }
     }
 

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.base.OwnerOnly;
-import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.WholeFile;
 
 /**
@@ -155,7 +155,7 @@ public final class LocalShards {
                 to.resolve(name),
                 StandardCopyOption.COPY_ATTRIBUTES,
                 StandardCopyOption.REPLACE_EXISTING);
-        DataFolder.force(to.resolve(name));
+        AtomicFile.force(to.resolve(name));
     }
 
     private static Path folderOf(Path folder, int number) {

@@ -1,7 +1,6 @@
 package org.tallystick.node.status;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +20,7 @@ public final class SiteNote {
                 Files.deleteIfExists(folder.resolve(NAME));
             } else if (!placement.equals(read(folder))) {
                 String text = placement.site() + "\n" + placement.preferredSite() + "\n";
-                AtomicFile.of(folder.resolve(NAME), AtomicFile.DRAFT).write(text.getBytes(StandardCharsets.US_ASCII));
+                AtomicFile.of(folder.resolve(NAME), AtomicFile.DRAFT).write(text);
             }
         } catch (IOException e) {
             throw new IllegalStateException("cannot write to " + folder + ": " + e.getMessage(), e);

@@ -12,7 +12,6 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.tallystick.base.AtomicFile;
 import org.tallystick.base.OwnerOnly;
 
 /** The folder of a node's data, held by one process at a time. */
@@ -94,11 +93,6 @@ public final class DataFolder implements AutoCloseable {
                 + DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS")
                         .withZone(ZoneOffset.UTC)
                         .format(Instant.now()));
-    }
-
-    /** Forces a folder's entries to the disk: a new file is there only then. */
-    public static void force(Path folder) throws IOException {
-        AtomicFile.force(folder);
     }
 
     /**

@@ -5,6 +5,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.CloseHelper;
+import org.tallystick.base.AtomicFile;
 
 /** Forces the event recording to the disk, after the archive has written it. One thread forces; any may ask how far. */
 public final class EventForcer implements AutoCloseable {
@@ -42,7 +43,7 @@ public final class EventForcer implements AutoCloseable {
         close();
         segment = FileChannel.open(recording.segment(begin), StandardOpenOption.WRITE);
         segmentBegin = begin;
-        DataFolder.force(recording.folder());
+        AtomicFile.force(recording.folder());
     }
 
     @Override

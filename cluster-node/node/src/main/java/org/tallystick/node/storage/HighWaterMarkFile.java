@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.codecs.HighWaterMarkFormat;
 
@@ -70,7 +71,7 @@ public final class HighWaterMarkFile {
             }
         }
         if (isNew && isForced) {
-            DataFolder.force(file.getParent());
+            AtomicFile.force(file.getParent());
         }
         generation++;
         mark = newer;

@@ -43,7 +43,7 @@ public record MemberCount(int members, boolean isChanging) {
         try {
             AtomicFile.of(folder.resolve(FILE_NAME), AtomicFile.DRAFT)
                     .forced()
-                    .write((members + (isChanging ? CHANGING : "") + "\n").getBytes(StandardCharsets.US_ASCII));
+                    .write(members + (isChanging ? CHANGING : "") + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write to " + folder + ": " + e.getMessage(), e);
         }

@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.function.Consumer;
+import org.tallystick.base.AtomicFile;
 
 /**
  * Where a recording really ends, by its frames and their checksums, and what is wrong with the next frame, null where
@@ -58,7 +59,7 @@ public record RecordingEnd(Recording recording, long position, String damage, bo
                     channel.force(true);
                 }
             }
-            DataFolder.force(recording.folder());
+            AtomicFile.force(recording.folder());
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "cannot cut recording " + recording.id() + " at " + position + ": " + e.getMessage(), e);

@@ -7,6 +7,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.agrona.IoUtil;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.codecs.HighWaterMarkFormat;
 
@@ -72,7 +73,7 @@ public final class Reseed {
     public static void noteEmptyStart(Path folder) {
         try {
             Files.writeString(folder.resolve(EMPTY_START), "This node started empty, and has not caught up yet.\n");
-            DataFolder.force(folder);
+            AtomicFile.force(folder);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write to " + folder + ": " + e.getMessage(), e);
         }

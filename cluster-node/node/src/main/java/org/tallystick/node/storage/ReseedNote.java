@@ -2,11 +2,10 @@ package org.tallystick.node.storage;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import org.tallystick.base.AtomicFile;
 
 /**
  * Says in an emptied folder how far the node had the log before. Until it has that again it must not be elected: two
@@ -26,12 +25,8 @@ public final class ReseedNote {
 
     /** Leaves a note in a folder, forced to the disk. */
     public static void write(Path folder, long logPosition) throws IOException {
-        Path file = folder.resolve(FILE_NAME);
-        Files.writeString(file, logPosition + "\n");
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
-        DataFolder.force(folder);
+        AtomicFile.force(Files.writeString(folder.resolve(FILE_NAME), logPosition + "\n"));
+        AtomicFile.force(folder);
     }
 
     public static ReseedNote read(Path folder) {

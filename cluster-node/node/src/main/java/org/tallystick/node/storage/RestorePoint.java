@@ -2,7 +2,6 @@ package org.tallystick.node.storage;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -84,9 +83,7 @@ public record RestorePoint(
 
     public void write(Path folder, Stage stage) {
         try {
-            AtomicFile.of(folder.resolve(NOTE), AtomicFile.DRAFT)
-                    .forced()
-                    .write((line() + "\n" + stage + "\n").getBytes(StandardCharsets.US_ASCII));
+            AtomicFile.of(folder.resolve(NOTE), AtomicFile.DRAFT).forced().write(line() + "\n" + stage + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write to " + folder + ": " + e.getMessage(), e);
         }

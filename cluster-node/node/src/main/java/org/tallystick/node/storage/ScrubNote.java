@@ -1,7 +1,6 @@
 package org.tallystick.node.storage;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SortedMap;
@@ -57,7 +56,7 @@ public final class ScrubNote {
     void write() throws IOException {
         StringBuilder text = new StringBuilder("next " + next + "\npassed " + passedSeconds + "\n");
         damages.forEach((place, damage) -> text.append("damaged " + place + " " + damage + "\n"));
-        AtomicFile.of(file, AtomicFile.DRAFT).write(text.toString().getBytes(StandardCharsets.UTF_8));
+        AtomicFile.of(file, AtomicFile.DRAFT).write(text);
     }
 
     public int damagedFiles() {

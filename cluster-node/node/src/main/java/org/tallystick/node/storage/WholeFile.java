@@ -1,7 +1,6 @@
 package org.tallystick.node.storage;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.tallystick.base.AtomicFile;
@@ -31,6 +30,6 @@ public final class WholeFile {
         Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
         Files.createDirectories(target.getParent());
         AtomicFile next = AtomicFile.of(target, AtomicFile.DRAFT);
-        (isForced ? next.forced() : next).write(text.toString().getBytes(StandardCharsets.UTF_8));
+        (isForced ? next.forced() : next).write(text);
     }
 }

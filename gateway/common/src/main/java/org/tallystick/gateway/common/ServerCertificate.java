@@ -5,7 +5,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
@@ -180,12 +179,7 @@ public final class ServerCertificate {
             if (Files.getFileStore(fresh).supportsFileAttributeView("posix")) {
                 Files.setPosixFilePermissions(fresh, PosixFilePermissions.fromString("rw-------"));
             }
-            try (FileChannel written = FileChannel.open(fresh, StandardOpenOption.WRITE)) {
-                written.force(true);
-            }
-            AtomicFile.force(fresh);
-            Files.move(fresh, store, StandardCopyOption.ATOMIC_MOVE);
-            AtomicFile.force(store.getParent());
+            AtomicFile.renameForced(fresh, store);
         } finally {
             IoUtil.delete(hidden.toFile(), true);
         }

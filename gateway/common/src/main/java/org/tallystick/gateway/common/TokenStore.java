@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -23,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.entry.TokenRegistrationEncoder;
@@ -229,10 +229,9 @@ public final class TokenStore {
             revoke(logged.id());
         } else if (waiting.resolve(logged.id()).toFile().exists()) {
             try {
-                Files.move(
+                AtomicFile.rename(
                         waiting.resolve(logged.id()),
-                        Files.createDirectories(moved).resolve(logged.id()),
-                        StandardCopyOption.ATOMIC_MOVE);
+                        Files.createDirectories(moved).resolve(logged.id()));
             } catch (NoSuchFileException e) {
                 // Another gateway was first, or the token was revoked.
             }

@@ -12,7 +12,6 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -182,7 +181,7 @@ final class FeedFolder implements AutoCloseable {
                         // The older snapshot gives way only to one that is on the disk.
                         force(next.draft());
                         if (Files.exists(newer)) {
-                            Files.move(newer, older, StandardCopyOption.ATOMIC_MOVE);
+                            AtomicFile.rename(newer, older);
                         }
                         next.commit();
                     } catch (IOException e) {
@@ -244,8 +243,8 @@ final class FeedFolder implements AutoCloseable {
     }
 
     static void force(Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            channel.force(false);
+        try {
+            AtomicFile.force(file);
         } catch (NoSuchFileException ignored) {
             // It was damaged, and has been removed.
         }
@@ -279,7 +278,7 @@ final class FeedFolder implements AutoCloseable {
         clear();
         try {
             for (Path part : List.of(start.getParent(), newer)) {
-                Files.move(successor().resolve(part.getFileName()), part, StandardCopyOption.ATOMIC_MOVE);
+                AtomicFile.rename(successor().resolve(part.getFileName()), part);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot move the history from " + successor() + ": " + e.getMessage(), e);

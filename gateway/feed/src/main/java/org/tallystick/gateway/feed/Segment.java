@@ -6,7 +6,6 @@ import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.base.AtomicFile;
 
 /**
  * One file of a participant's history: the blocks of a {@link BlockWriter}, after any uncompressed records that an older release
@@ -119,7 +119,7 @@ record Segment(Path folder, long firstSeq, long firstReportSeq) {
     void moveTo(Path otherFolder) throws IOException {
         for (Path each : List.of(file(), index())) {
             if (Files.exists(each)) {
-                Files.move(each, otherFolder.resolve(each.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+                AtomicFile.rename(each, otherFolder.resolve(each.getFileName()));
             }
         }
     }
