@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.zip.ZipOutputStream;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.base.Sha256;
 import org.tallystick.node.SettingsNote;
 import org.tallystick.node.storage.StorageException;
 

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.tallystick.archive.backup.Manifest.DataFile;
 import org.tallystick.archive.backup.Manifest.Part;
 import org.tallystick.archive.source.Text;
+import org.tallystick.base.Sha256;
 import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.StorageException;

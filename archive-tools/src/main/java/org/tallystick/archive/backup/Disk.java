@@ -18,6 +18,7 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 import java.util.zip.Checksum;
 import org.tallystick.base.AtomicFile;
+import org.tallystick.base.Sha256;
 
 /**
  * Every step by which an incremental backup changes the disk. Any of them can fail, and the process can end between any

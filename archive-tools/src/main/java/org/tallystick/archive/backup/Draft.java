@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 import org.tallystick.archive.backup.Manifest.DataFile;
+import org.tallystick.base.Sha256;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.RecordingWriter;

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.tallystick.archive.backup.Manifest.DataFile;
+import org.tallystick.base.Sha256;
 import org.tallystick.node.storage.StorageException;
 
 /**

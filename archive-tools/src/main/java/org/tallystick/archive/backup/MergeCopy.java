@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.zip.GZIPOutputStream;
 import org.tallystick.archive.backup.Manifest.DataFile;
 import org.tallystick.archive.backup.Manifest.Part;
+import org.tallystick.base.Sha256;
 
 /**
  * Writes consecutive increments as one merged increment, which counts once its manifest has its name. Every file that it

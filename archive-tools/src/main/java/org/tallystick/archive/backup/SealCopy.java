@@ -24,6 +24,7 @@ import org.tallystick.archive.proof.SealGenerations;
 import org.tallystick.archive.proof.SealOrigin;
 import org.tallystick.archive.proof.SealState;
 import org.tallystick.archive.source.Text;
+import org.tallystick.base.Sha256;
 import org.tallystick.client.seal.SealException;
 import org.tallystick.client.seal.SealText;
 import org.tallystick.client.seal.SignedCheckpoint;

@@ -3,7 +3,6 @@ package org.tallystick.archive.export;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +27,7 @@ import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
+import org.tallystick.base.FileLocks;
 import org.tallystick.base.OwnerOnly;
 import org.tallystick.codecs.schema.Names;
 
@@ -94,7 +94,9 @@ public final class FileExport {
             OwnerOnly.createDirectory(folder);
             try (FileChannel channel =
                     FileChannel.open(folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-                lock(channel);
+                if (!FileLocks.tryLock(channel)) {
+                    throw new ExportException(folder + " is being written by another export");
+                }
                 removeLeftovers();
                 try (RowStore store = RowStore.at("duckdb:" + folder.resolve(DATABASE))) {
                     checkReplaceable(node);
@@ -110,17 +112,6 @@ public final class FileExport {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private void lock(FileChannel channel) throws IOException {
-        try {
-            if (channel.tryLock() != null) {
-                return;
-            }
-        } catch (OverlappingFileLockException e) {
-            // By another export of this process.
-        }
-        throw new ExportException(folder + " is being written by another export");
     }
 
     /** Removes the temporary files of this export, or of one that was killed. */

@@ -2,8 +2,6 @@ package org.tallystick.archive.index;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +16,7 @@ import org.tallystick.archive.replay.FrameHandler;
 import org.tallystick.archive.replay.LogReplay;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.base.FileLocks;
 import org.tallystick.base.OwnerOnly;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.storage.StorageException;
@@ -58,9 +57,9 @@ final class IndexBuilder implements FrameHandler {
         try {
             OwnerOnly.createDirectory(index.folder);
             Path lockFile = index.folder.resolve(LOCK_FILE);
-            try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                    FileLock lock = tryLock(channel)) {
-                if (lock == null) {
+            try (FileChannel channel =
+                    FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                if (!FileLocks.tryLock(channel)) {
                     return false;
                 }
                 removeLeftovers();
@@ -70,14 +69,6 @@ final class IndexBuilder implements FrameHandler {
         } catch (IOException e) {
             throw new StorageException("cannot write the index " + index.folder + ": " + e
                     + ". Name another folder with --index, or use none: --no-index");
-        }
-    }
-
-    private static FileLock tryLock(FileChannel channel) throws IOException {
-        try {
-            return channel.tryLock();
-        } catch (OverlappingFileLockException e) {
-            return null;
         }
     }
 

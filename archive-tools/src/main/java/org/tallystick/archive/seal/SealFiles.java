@@ -5,7 +5,6 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -18,6 +17,7 @@ import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.proof.SealGenerations;
 import org.tallystick.archive.proof.SealOrigin;
 import org.tallystick.base.AtomicFile;
+import org.tallystick.base.FileLocks;
 import org.tallystick.client.seal.SealText;
 import org.tallystick.client.seal.SignedCheckpoint;
 
@@ -61,17 +61,9 @@ final class SealFiles implements AutoCloseable {
                     folder + " holds other files, and no seal: name an empty folder with --seal");
         }
         lock = FileChannel.open(folder.resolve(LOCK), CREATE, WRITE);
-        if (!tryLock()) {
+        if (!FileLocks.tryLock(lock)) {
             lock.close();
             throw new IllegalStateException("another 'tally seal run' is writing to " + folder);
-        }
-    }
-
-    private boolean tryLock() throws IOException {
-        try {
-            return lock.tryLock() != null;
-        } catch (OverlappingFileLockException e) {
-            return false;
         }
     }
 

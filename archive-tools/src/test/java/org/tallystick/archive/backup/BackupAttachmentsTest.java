@@ -28,6 +28,7 @@ import org.tallystick.archive.seal.SealWriter;
 import org.tallystick.archive.seal.Sealer;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
+import org.tallystick.base.Sha256;
 import org.tallystick.node.storage.StorageException;
 import org.tallystick.testing.StoredNode;
 import org.tallystick.testing.TestNode;

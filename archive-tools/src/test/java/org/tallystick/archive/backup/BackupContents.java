@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.tallystick.archive.source.JobProgress;
+import org.tallystick.base.Sha256;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.Recording;

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.base.Sha256;
 import org.tallystick.testing.Seeded;
 
 final class DiskTest {

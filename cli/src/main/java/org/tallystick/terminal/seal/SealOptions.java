@@ -156,22 +156,18 @@ final class SealOptions extends SharedOptions {
                 .toList();
     }
 
-    static NodeSource open(Path dir) {
-        return Backup.orNode(dir);
-    }
-
     /** Every place that may have an event, the cheapest first. */
     List<Supplier<NodeSource>> records() {
         LocalCluster local = local();
         List<Supplier<NodeSource>> records = new ArrayList<>();
-        dirs.forEach(dir -> records.add(() -> open(dir)));
+        dirs.forEach(dir -> records.add(() -> Backup.orNode(dir)));
         if (local != null) {
-            local.nodesHere().forEach(node -> records.add(() -> open(node.folder())));
+            local.nodesHere().forEach(node -> records.add(() -> Backup.orNode(node.folder())));
         }
         if (local == null || local.isSpread()) {
             archives().forEach(archive -> records.add(() -> NodeArchive.connect(archive)));
         }
-        backup().forEach(dir -> records.add(() -> open(dir)));
+        backup().forEach(dir -> records.add(() -> Backup.orNode(dir)));
         return records;
     }
 }

@@ -182,11 +182,11 @@ final class SealRunCommand extends TallyCommand {
     private void checkFolders() throws IOException {
         Set<Path> seen = new HashSet<>();
         for (Path dir : options.dirs()) {
-            SealOptions.open(dir).close();
+            Backup.orNode(dir).close();
             check(seen.add(dir.toRealPath()), "--dir " + dir + " is named twice, and would count twice");
         }
         if (options.isBackupNamed() && !isFollowing) {
-            SealOptions.open(options.backup().get(0)).close();
+            Backup.orNode(options.backup().get(0)).close();
         } else if (options.isBackupNamed()
                 && !Files.isDirectory(options.backup().get(0))) {
             // A backup that starts at the same time has not made its folder yet.
@@ -219,7 +219,7 @@ final class SealRunCommand extends TallyCommand {
 
     private static List<SealSource> folders(List<Path> dirs) {
         return dirs.stream()
-                .map(dir -> SealSource.of(dir.toString(), () -> SealOptions.open(dir)))
+                .map(dir -> SealSource.of(dir.toString(), () -> Backup.orNode(dir)))
                 .toList();
     }
 

@@ -1,11 +1,9 @@
 package org.tallystick.connector;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.Map;
+import org.tallystick.base.Sha256;
 import org.tallystick.client.access.ClientKey;
 
 /** Proves who sends a request to the HTTP API. */
@@ -27,19 +25,12 @@ public interface HttpCredentials {
         Base64.Encoder base64 = Base64.getEncoder();
         return (method, target, body) -> {
             String time = Long.toString(System.currentTimeMillis());
-            byte[] text = String.join("\n", time, method, target, sha256(body)).getBytes(StandardCharsets.UTF_8);
+            byte[] text =
+                    String.join("\n", time, method, target, Sha256.of(body, 0)).getBytes(StandardCharsets.UTF_8);
             return Map.of(
                     "Tally-Key", base64.encodeToString(key.publicKey().raw()),
                     "Tally-Timestamp", time,
                     "Tally-Signature", base64.encodeToString(key.sign(text)));
         };
-    }
-
-    private static String sha256(byte[] body) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(body));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 }

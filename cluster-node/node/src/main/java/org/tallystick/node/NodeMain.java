@@ -67,25 +67,28 @@ public final class NodeMain {
     /** Zero once the process is warm. */
     private Duration warmUp;
 
-    private boolean isPrivateNetwork;
-    private long scrubRate;
-    private Duration maxBatchInterval;
-    private Placement placement;
-    private EarlierRun earlier;
+    private final boolean isPrivateNetwork;
+    private final long scrubRate;
+    private final Duration maxBatchInterval;
+    private final Placement placement;
+    private final EarlierRun earlier;
     private boolean isRunNoted;
 
-    private NodeMain(
-            NodeConfig config,
-            SettingsNote note,
-            Duration warmUp,
-            ClockRule clockRule,
-            ServiceFactory service,
-            RecordCopier copier,
-            PrintStream out) {
-        this.warmUp = warmUp;
-        this.clockRule = clockRule;
-        this.config = config;
-        this.note = note;
+    private NodeMain(Path file, ServiceFactory service, RecordCopier copier, boolean admitsNames, PrintStream out) {
+        NodeSettings settings = NodeSettings.from(file, System.getenv(), System.getProperties());
+        isPrivateNetwork = settings.isPrivateNetwork();
+        scrubRate = settings.scrubRate();
+        maxBatchInterval = settings.maxBatchInterval();
+        placement = settings.placement();
+        config = settings.config(admitsNames);
+        if (file != null) {
+            PropertyFile.warnings(file, key -> true, List.of())
+                    .forEach(text -> out.println("tallystick node: " + text));
+        }
+        earlier = new EarlierRun(file, config.folder());
+        note = new SettingsNote(settings, config);
+        clockRule = settings.clockRule();
+        warmUp = service == null ? settings.warmUp() : Duration.ZERO;
         this.copier = copier;
         this.service = service;
         this.log = NodeLog.toStream(config.memberId(), out);
@@ -113,44 +116,18 @@ public final class NodeMain {
     static ExitCode run(
             String[] arguments, ServiceFactory service, RecordCopier copier, boolean admitsNames, PrintStream out) {
         HostNames.shortenJvmCache();
-        boolean isPrivateNetwork;
-        long scrubRate;
-        Duration maxBatchInterval;
-        Placement placement;
-        NodeConfig config;
-        SettingsNote note;
-        Duration warmUp;
-        ClockRule clockRule;
-        EarlierRun earlier;
+        NodeMain main;
         try {
             if (arguments.length > 1) {
                 throw new IllegalArgumentException("one configuration file was expected, not " + arguments.length);
             }
-            Path file = arguments.length == 0 ? null : Path.of(arguments[0]);
-            NodeSettings settings = NodeSettings.from(file, System.getenv(), System.getProperties());
-            isPrivateNetwork = settings.isPrivateNetwork();
-            scrubRate = settings.scrubRate();
-            maxBatchInterval = settings.maxBatchInterval();
-            placement = settings.placement();
-            config = settings.config(admitsNames);
-            if (file != null) {
-                PropertyFile.warnings(file, key -> true, List.of())
-                        .forEach(text -> out.println("tallystick node: " + text));
-            }
-            earlier = new EarlierRun(file, config.folder());
-            note = new SettingsNote(settings, config);
-            clockRule = settings.clockRule();
-            warmUp = service == null ? settings.warmUp() : Duration.ZERO;
+            main = new NodeMain(
+                    arguments.length == 0 ? null : Path.of(arguments[0]), service, copier, admitsNames, out);
         } catch (IllegalArgumentException e) {
             out.println("tallystick node: " + e.getMessage());
             return ExitCode.CONFIGURATION;
         }
-        NodeMain main = new NodeMain(config, note, warmUp, clockRule, service, copier, out);
-        main.isPrivateNetwork = isPrivateNetwork;
-        main.scrubRate = scrubRate;
-        main.maxBatchInterval = maxBatchInterval;
-        main.placement = placement;
-        main.earlier = earlier;
+
         return main.run();
     }
 

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import org.tallystick.base.Daemons;
 import org.tallystick.base.OwnerOnly;
 import org.tallystick.node.log.NodeLog;
 import org.tallystick.node.metrics.MetricsServer;
@@ -58,9 +59,7 @@ final class StartWait implements AutoCloseable {
         reason.set(null);
         long beganNs = System.nanoTime();
         FutureTask<Void> task = new FutureTask<>(() -> ask(condition));
-        Thread thread = new Thread(task, "start-wait");
-        thread.setDaemon(true);
-        thread.start();
+        Daemons.named("start-wait").newThread(task).start();
         try {
             while (!isStopping.getAsBoolean()) {
                 if (isDone(task)) {

@@ -3,12 +3,12 @@ package org.tallystick.codecs.keys;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.MessageDigest;
 import java.security.Signature;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.tallystick.base.Sha256;
 
 /**
  * The public half of an Ed25519 key.
@@ -96,11 +96,7 @@ public record VerifyingKey(String hex) {
 
     /** {@return its short name: the first 16 hexadecimal digits of the SHA-256 of its 32 bytes} */
     public String fingerprint() {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(raw()), 0, Long.BYTES);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no SHA-256", e);
-        }
+        return Sha256.of(raw(), 0).substring(0, 2 * Long.BYTES);
     }
 
     /**

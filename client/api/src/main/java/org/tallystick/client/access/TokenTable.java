@@ -1,10 +1,7 @@
 package org.tallystick.client.access;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.agrona.DirectBuffer;
+import org.tallystick.base.Sha256;
 import org.tallystick.client.BlockingClient;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.ExchangeSession;
@@ -109,12 +107,7 @@ public final class TokenTable implements EventHandler {
      * @param token the token as the bearer sends it
      */
     public static String hashOf(String token) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return Sha256.of(token.getBytes(StandardCharsets.UTF_8), 0);
     }
 
     /**

@@ -2,9 +2,9 @@ package org.tallystick.client.seal;
 
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.List;
+import org.tallystick.base.Sha256;
 
 /** Computes the SHA-256 hashes of a Merkle tree as defined in RFC 6962. Not thread-safe. */
 public final class TreeHasher {
@@ -18,11 +18,7 @@ public final class TreeHasher {
 
     /** Creates a hasher with a SHA-256 digest that is not shared. */
     public TreeHasher() {
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java has no SHA-256", e);
-        }
+        digest = Sha256.digest();
         pair[0] = 1;
     }
 

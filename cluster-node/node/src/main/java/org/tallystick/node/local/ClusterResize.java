@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.agrona.IoUtil;
 import org.tallystick.base.AtomicFile;
+import org.tallystick.base.FileLocks;
 import org.tallystick.node.Member;
 import org.tallystick.node.Membership;
 import org.tallystick.node.NodeConfig;
@@ -114,7 +115,7 @@ public final class ClusterResize {
         LocalClusterConfig.builder(folder).nodes(nodes).build();
         try (FileChannel lock =
                 FileChannel.open(folder.resolve("resize.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            if (!LocalCluster.tryLock(lock)) {
+            if (!FileLocks.tryLock(lock)) {
                 throw new LocalClusterException(folder + ": another resize is running");
             }
             cluster = LocalCluster.open(folder);

@@ -24,11 +24,8 @@ public final class DiskUse {
             try (InputStream out = du.getInputStream()) {
                 String text = new String(out.readAllBytes(), StandardCharsets.UTF_8);
                 du.waitFor(10, TimeUnit.SECONDS);
-                int digits = 0;
-                while (digits < text.length() && Character.isDigit(text.charAt(digits))) {
-                    digits++;
-                }
-                return digits == 0 ? NodeStatus.NONE : Long.parseLong(text.substring(0, digits)) * 1024;
+                String kibibytes = text.split("\\D", 2)[0];
+                return kibibytes.isEmpty() ? NodeStatus.NONE : Long.parseLong(kibibytes) * 1024;
             }
         } catch (IOException e) {
             return NodeStatus.NONE;

@@ -3,7 +3,6 @@ package org.tallystick.node.local;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -19,6 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.base.AtomicFile;
+import org.tallystick.base.FileLocks;
 import org.tallystick.base.JvmFlags;
 import org.tallystick.base.OwnerOnly;
 import org.tallystick.base.SourceAddress;
@@ -590,12 +590,9 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    static boolean tryLock(FileChannel channel) {
+    private static boolean tryLock(FileChannel channel) {
         try {
-            return channel.tryLock() != null;
-        } catch (OverlappingFileLockException e) {
-            // A thread of this process has it.
-            return false;
+            return FileLocks.tryLock(channel);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.slf4j.LoggerFactory;
+import org.tallystick.base.Daemons;
 import org.tallystick.metrics.Metrics;
 
 /**
@@ -89,9 +90,7 @@ public final class LoginLimits {
     private synchronized void add(List<?> path, Check check) {
         queue.add(path, check);
         if (!isChecking) {
-            Thread thread = new Thread(this::checkAll, "login-signatures");
-            thread.setDaemon(true);
-            thread.start();
+            Daemons.named("login-signatures").newThread(this::checkAll).start();
             isChecking = true;
         }
     }

@@ -9,7 +9,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -17,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.tallystick.base.AtomicFile;
+import org.tallystick.base.Sha256;
 
 /** Makes, hashes and stores what must not be guessed. */
 public final class Secrets {
@@ -31,11 +31,7 @@ public final class Secrets {
     private Secrets() {}
 
     public static byte[] sha256(byte[] bytes) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
+        return Sha256.digest().digest(bytes);
     }
 
     public static byte[] sha256(String text) {

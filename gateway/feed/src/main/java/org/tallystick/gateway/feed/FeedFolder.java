@@ -8,7 +8,6 @@ import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -26,6 +25,7 @@ import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.tallystick.base.AtomicFile;
+import org.tallystick.base.FileLocks;
 import org.tallystick.base.OwnerOnly;
 import org.tallystick.client.market.ReaderState;
 
@@ -58,17 +58,9 @@ final class FeedFolder implements AutoCloseable {
         start = folder.resolve("history").resolve("start");
         OwnerOnly.claimDirectory(folder);
         lock = FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        if (!tryLock()) {
+        if (!FileLocks.tryLock(lock)) {
             lock.close();
             throw new IOException("another feed process uses it");
-        }
-    }
-
-    private boolean tryLock() throws IOException {
-        try {
-            return lock.tryLock() != null;
-        } catch (OverlappingFileLockException e) {
-            return false;
         }
     }
 

@@ -14,6 +14,7 @@ import org.tallystick.archive.proof.NoProofException.Reason;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.proof.SealGenerations;
 import org.tallystick.archive.proof.SealOrigin;
+import org.tallystick.base.Daemons;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.internal.EventRecord;
 import org.tallystick.client.seal.InclusionProof;
@@ -47,11 +48,7 @@ public final class SealRoutes implements AutoCloseable {
     private final EventRecord record;
     private final Buckets proofs;
     private final Set<Integer> waiting = new HashSet<>();
-    private final ExecutorService prover = Executors.newSingleThreadExecutor(task -> {
-        Thread thread = new Thread(task, "gateway-proofs");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService prover = Executors.newSingleThreadExecutor(Daemons.named("gateway-proofs"));
 
     /** The record is null for a recorded day, which has no seal. */
     public SealRoutes(GatewayConfig config, MarketState market, EventRecord record) {

@@ -1,4 +1,4 @@
-package org.tallystick.archive.backup;
+package org.tallystick.base;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,20 +9,21 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.function.LongConsumer;
 
-/** SHA-256 sums in hex, as {@code sha256sum} prints them. */
-final class Sha256 {
+/** SHA-256 sums. Those in hex are as {@code sha256sum} prints them. */
+public final class Sha256 {
     private static final int BUFFER_LENGTH = 1 << 16;
 
     private Sha256() {}
 
-    static String of(byte[] bytes, int offset) {
+    /** {@return the sum of the bytes from an offset on, in hex} */
+    public static String of(byte[] bytes, int offset) {
         MessageDigest digest = digest();
         digest.update(bytes, offset, bytes.length - offset);
         return HexFormat.of().formatHex(digest.digest());
     }
 
-    /** Reports progress in bytes read. */
-    static String of(Path file, LongConsumer onRead) throws IOException {
+    /** {@return the sum of a file, in hex} Reports progress in bytes read. */
+    public static String of(Path file, LongConsumer onRead) throws IOException {
         MessageDigest digest = digest();
         byte[] buffer = new byte[BUFFER_LENGTH];
         try (InputStream in = Files.newInputStream(file)) {
@@ -34,7 +35,8 @@ final class Sha256 {
         return HexFormat.of().formatHex(digest.digest());
     }
 
-    static MessageDigest digest() {
+    /** {@return a new digest} */
+    public static MessageDigest digest() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
