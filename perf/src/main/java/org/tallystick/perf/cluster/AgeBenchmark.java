@@ -25,6 +25,7 @@ import org.tallystick.perf.mix.Mix;
 import org.tallystick.perf.mix.MixChoice;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Benchmark;
+import org.tallystick.perf.rig.SteadyLoad;
 import org.tallystick.perf.web.GatewayProcess;
 import org.tallystick.perf.web.TallyProcess;
 

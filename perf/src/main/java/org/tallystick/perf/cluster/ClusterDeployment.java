@@ -123,11 +123,6 @@ final class ClusterDeployment implements Deployment {
     }
 
     @Override
-    public boolean isNew() {
-        return false;
-    }
-
-    @Override
     public void stayAwake() {
         staysAwake = true;
     }

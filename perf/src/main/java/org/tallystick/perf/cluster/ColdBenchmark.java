@@ -11,6 +11,7 @@ import org.tallystick.node.local.LocalCluster;
 import org.tallystick.perf.mix.MixChoice;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Benchmark;
+import org.tallystick.perf.rig.SteadyLoad;
 
 /**
  * Round trips in the first seconds of new nodes, and of a new leader, against those of the same nodes later. Each round has

@@ -27,9 +27,8 @@ import org.tallystick.perf.mix.MixSizes;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
-import org.tallystick.perf.rig.ClosedLoop;
 import org.tallystick.perf.rig.Compilers;
-import org.tallystick.perf.rig.OpenLoop;
+import org.tallystick.perf.rig.LoadDriver;
 import org.tallystick.perf.rig.Peer;
 import org.tallystick.perf.rig.Round;
 import org.tallystick.perf.rig.RoundResult;
@@ -297,12 +296,13 @@ final class Contest implements AutoCloseable {
         } else if (isLoadGreat || isNewLeader) {
             areResting = compilers.warmUp(
                     () -> IntStream.of(RUN_IN_WINDOWS)
-                            .forEach(window -> ClosedLoop.run(entrant.peer(), entrant.idle(), slice.rate(0), window)),
+                            .forEach(window ->
+                                    LoadDriver.atFullLoad(entrant.peer(), entrant.idle(), slice.rate(0), window)),
                     limit);
         }
         if (floor == null && !isLoadGreat) {
             areResting = compilers.warmUpFully(
-                    () -> OpenLoop.run(entrant.peer(), entrant.idle(), slice.lasting(RUN_IN_SLICE, RUN_IN_SLICE)),
+                    () -> LoadDriver.atRate(entrant.peer(), entrant.idle(), slice.lasting(RUN_IN_SLICE, RUN_IN_SLICE)),
                     limit.minusNanos(System.nanoTime() - beganNs));
         }
         if (round > 0) {

@@ -17,7 +17,7 @@ import org.tallystick.perf.mix.MixChoice;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
-import org.tallystick.perf.rig.ClosedLoop;
+import org.tallystick.perf.rig.LoadDriver;
 import org.tallystick.perf.rig.Round;
 import org.tallystick.perf.rig.RoundResult;
 
@@ -50,7 +50,7 @@ public record DefaultsBenchmark(int rounds, Duration warmUp, Duration steady, bo
                 BestEcho.add(contest, notes, echo -> {
                     int window = ThroughputBenchmark.findWindow(echo, terms.round());
                     windows.put(echo.name, window);
-                    return ClosedLoop.run(echo.peer(), echo.idle(), terms.round(), window)
+                    return LoadDriver.atFullLoad(echo.peer(), echo.idle(), terms.round(), window)
                             .achievedPerSecond();
                 });
             }
@@ -64,7 +64,7 @@ public record DefaultsBenchmark(int rounds, Duration warmUp, Duration steady, bo
                     contest.measureLegs(entrant, number, peer -> {
                         int leader = nodes.leader();
                         Map<String, Long> beforeNs = processorNsByRole(nodes, leader);
-                        RoundResult result = ClosedLoop.run(peer, entrant.idle(), round, window);
+                        RoundResult result = LoadDriver.atFullLoad(peer, entrant.idle(), round, window);
                         double rate = note(result, entrant, traders, feed, notes);
                         if (result.isGood()) {
                             ratesWithFeed.put(number, rate);
@@ -76,7 +76,8 @@ public record DefaultsBenchmark(int rounds, Duration warmUp, Duration steady, bo
                     });
                 } else {
                     int window = windows.get(entrant.name);
-                    contest.measureLegs(entrant, number, peer -> ClosedLoop.run(peer, entrant.idle(), round, window));
+                    contest.measureLegs(
+                            entrant, number, peer -> LoadDriver.atFullLoad(peer, entrant.idle(), round, window));
                 }
             });
             windows.forEach((name, window) -> notes.remark("%s: up to %,d messages in flight", name, window));
@@ -143,7 +144,7 @@ public record DefaultsBenchmark(int rounds, Duration warmUp, Duration steady, bo
                     .add(rate);
             notes.figure("feed process: lag after a round", "events").add(lag);
             notes.figure("feed process: time to catch up", "ms").add(catchUpNs / 1e6);
-            notes.figure("trades for 100 commands", "trades").add(100.0 * traders.trades() / traders.sent());
+            notes.figure("trades for 100 commands", "trades").add(50.0 * traders.fills() / traders.sent());
             notes.figure("rejects for 100 commands", "rejects").add(100.0 * traders.rejects() / traders.sent());
         }
         return rate;

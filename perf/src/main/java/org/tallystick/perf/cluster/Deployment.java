@@ -11,7 +11,9 @@ interface Deployment extends AutoCloseable {
     Access enter() throws IOException;
 
     /** Whether {@link #enter} begins with an empty market each time. */
-    boolean isNew();
+    default boolean isNew() {
+        return false;
+    }
 
     /** The next turn is this participant's too, so its nodes need not rest before it. */
     default void stayAwake() {}
@@ -26,7 +28,9 @@ interface Deployment extends AutoCloseable {
     List<CounterValues> counters() throws IOException;
 
     /** Id of the leader, during a turn. */
-    int leader();
+    default int leader() {
+        return 0;
+    }
 
     @Override
     void close();

@@ -4,7 +4,6 @@ import io.aeron.CommonContext;
 import java.nio.file.Path;
 import java.util.List;
 import org.agrona.IoUtil;
-import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.node.Durability;
 import org.tallystick.node.ExchangeNode;
 import org.tallystick.node.NodeConfig;
@@ -12,6 +11,7 @@ import org.tallystick.node.ServiceFactory;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.CountersFile;
 import org.tallystick.perf.rig.Access;
+import org.tallystick.perf.rig.Pause;
 
 /** A node in this process, driven by the client's thread, and a new one in each turn. */
 final class EmbeddedDeployment implements Deployment {
@@ -39,14 +39,11 @@ final class EmbeddedDeployment implements Deployment {
         node = new ExchangeNode(
                 NodeConfig.builder(folder).durability(durability).build(), service);
         node.startAndLead();
+        ExchangeNode driven = node;
+        // Whoever waits drives the node.
+        Pause driving = work -> driven.doWork();
         return new Access(
-                node.aeronFolder(),
-                CommonContext.IPC_CHANNEL,
-                null,
-                EGRESS_CHANNEL,
-                EGRESS_STREAM_ID,
-                new Driving(node),
-                null);
+                node.aeronFolder(), CommonContext.IPC_CHANNEL, null, EGRESS_CHANNEL, EGRESS_STREAM_ID, driving, null);
     }
 
     @Override
@@ -76,28 +73,7 @@ final class EmbeddedDeployment implements Deployment {
     }
 
     @Override
-    public int leader() {
-        return 0;
-    }
-
-    @Override
     public void close() {
         leave();
-    }
-
-    /** Whoever waits drives the node. */
-    private record Driving(ExchangeNode node) implements IdleStrategy {
-        @Override
-        public void idle(int workCount) {
-            node.doWork();
-        }
-
-        @Override
-        public void idle() {
-            node.doWork();
-        }
-
-        @Override
-        public void reset() {}
     }
 }

@@ -65,7 +65,9 @@ final class Entrant implements AutoCloseable {
             market = new Market(mix.create(), maxSessions);
             market.rulesVersion = NodeReadings.sharedRules(deployment);
         }
-        return new ExchangeClient(access, market, sessions).bundles(hasBundles);
+        ExchangeClient client = new ExchangeClient(access, market, sessions);
+        client.bundles(hasBundles);
+        return client;
     }
 
     private void closeMix() throws IOException {

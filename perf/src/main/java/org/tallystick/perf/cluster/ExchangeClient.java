@@ -6,34 +6,22 @@ import java.util.function.LongSupplier;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.ExchangeSession;
-import org.tallystick.client.SessionListener;
 import org.tallystick.codecs.entry.AdminReportDecoder;
-import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
-import org.tallystick.codecs.entry.ExecutionReportDecoder;
-import org.tallystick.codecs.entry.MassQuoteReportDecoder;
-import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
-import org.tallystick.codecs.entry.OrderMassCancelReportDecoder;
-import org.tallystick.codecs.entry.ReportHeaderDecoder;
-import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.codecs.types.TerminationReason;
 import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.flow.run.MarketClient;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.perf.mix.Mix;
 import org.tallystick.perf.rig.Access;
-import org.tallystick.perf.rig.Peer;
 import org.tallystick.perf.rig.PeerLostException;
+import org.tallystick.perf.rig.SessionPeer;
 
-/** A client of the exchange, whose sessions send in turn; the first report to the sender answers a message. */
-public final class ExchangeClient implements Peer {
+/** A client of the exchange, which sends a mix through the sessions of one connection, and defines the mix's market. */
+public final class ExchangeClient extends SessionPeer {
     private final Market market;
-    private final Lane[] lanes;
+
     private final MarketClient client;
     final IdleStrategy idle;
-    private Answers answers;
-    private long firstOfMix;
-    private boolean isBundling = true;
 
     /** Connects, attaches so many sessions, and opens the market where that was not done. */
     ExchangeClient(Access access, Market market, int sessions) throws IOException {
@@ -42,22 +30,22 @@ public final class ExchangeClient implements Peer {
 
     private ExchangeClient(MarketClient client, IdleStrategy idle, Market market, int sessions, String prefix)
             throws IOException {
+        super(market.mix.hasOneReportEach(), market.mix.hasRefusals());
         this.client = client;
         this.idle = idle;
         this.market = market;
-        lanes = new Lane[sessions];
         try {
             if (!market.hasGenesis) {
                 client.sendGenesis(market.ringBytes, market.rulesVersion);
                 market.hasGenesis = true;
             }
             for (int i = 0; i < sessions; i++) {
-                lanes[i] = new Lane(i);
-                lanes[i].session = client.attach(prefix + (i + 1), market.maxUnanswered, lanes[i]);
+                Lane lane = new Desk();
+                ExchangeSession session = client.attach(prefix + (i + 1), market.maxUnanswered, lane);
+                lane.use(client.connection(), session, market.sender(session));
             }
             for (Lane lane : lanes) {
-                client.await("session " + (lane.index + 1) + " is established", lane.session::isEstablished);
-                lane.sender = market.mix.sender(lane.session);
+                client.await("every session is established", lane.session()::isEstablished);
             }
         } catch (Throwable e) {
             client.close();
@@ -98,12 +86,6 @@ public final class ExchangeClient implements Peer {
         return new ExchangeClient(new MarketClient(config), config.idle(), market, 1, "beside-");
     }
 
-    /** Says whether messages that are due together leave in a bundle, where the exchange takes those. They do at first. */
-    ExchangeClient bundles(boolean areSent) {
-        isBundling = areSent;
-        return this;
-    }
-
     /** The connection, which hears of new leaders. */
     MarketClient connection() {
         return client;
@@ -111,12 +93,12 @@ public final class ExchangeClient implements Peer {
 
     /** The first session, which is the operator's. */
     ExchangeSession session() {
-        return lanes[0].session;
+        return lanes.get(0).session();
     }
 
     /** Sends a command of the operator between two rounds, and waits for it. A refusal ends the run. */
     void administer(LongSupplier command) throws IOException {
-        answers = null;
+        end();
         client.send(command);
         client.await("the operator's command is answered", () -> session().unacknowledged() == 0);
     }
@@ -125,38 +107,18 @@ public final class ExchangeClient implements Peer {
     @Override
     public void begin(Answers next, long count) {
         Mix mix = market.mix;
-        firstOfMix = market.sent;
-        answers = null;
+        end();
         try {
-            mix.prepare(firstOfMix, count);
-            ExchangeSession operator = lanes[0].session;
+            mix.prepare(market.sent, count);
             while (market.defined < mix.definitions()) {
-                client.send(() -> mix.define(operator, market.defined));
+                client.send(() -> mix.define(session(), market.defined));
                 market.defined++;
             }
-            for (Lane lane : lanes) {
-                client.await("everything before the round is answered", () -> lane.session.unacknowledged() == 0);
-                lane.firstSeq = lane.session.nextClientSeq();
-                lane.lastSeq = lane.firstSeq - 1;
-            }
+            client.await("everything before the round is answered", this::isAnswered);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        answers = next;
-    }
-
-    @Override
-    public boolean send(long number, long dueNs) {
-        Lane lane = lanes[(int) (number % lanes.length)];
-        if (isBundling) {
-            // The next poll ends the bundle, so it holds what is due together.
-            client.connection().beginBundle();
-        }
-        if (lane.sender.send(firstOfMix + number) < 0) {
-            return false;
-        }
-        market.sent++;
-        return true;
+        super.begin(next, count);
     }
 
     @Override
@@ -172,80 +134,14 @@ public final class ExchangeClient implements Peer {
         client.close();
     }
 
-    /** One session: hears its reports. What cannot be measured any more ends the run. */
-    private final class Lane implements SessionListener {
-        private final int index;
-        private ExchangeSession session;
-        private Mix.Sender sender;
-        private long firstSeq;
-        private long lastSeq;
-
-        private Lane(int index) {
-            this.index = index;
-        }
-
-        @Override
-        public void onExecutionReport(ExecutionReportDecoder report) {
-            onReport(report.header(), report.execType() == ExecType.REJECTED);
-        }
-
-        @Override
-        public void onMassQuoteReport(MassQuoteReportDecoder report) {
-            boolean isRefusal = false;
-            for (MassQuoteReportDecoder.SidesDecoder side : report.sides()) {
-                isRefusal |= side.reason() != RejectReason.NONE;
-            }
-            onReport(report.header(), isRefusal);
-        }
-
-        @Override
-        public void onOrderCancelReject(OrderCancelRejectDecoder reject) {
-            onReport(reject.header(), true);
-        }
-
-        @Override
-        public void onOrderMassCancelReport(OrderMassCancelReportDecoder report) {
-            onReport(report.header(), report.reason() != RejectReason.NONE);
-        }
-
-        @Override
-        public void onBusinessMessageReject(BusinessMessageRejectDecoder reject) {
-            onReport(reject.header(), true);
-        }
-
+    /** A session whose commands between rounds must not be rejected. */
+    private final class Desk extends Lane {
         @Override
         public void onAdminReport(AdminReportDecoder report) {
-            if (answers == null && report.reason() != RejectReason.NONE) {
+            if (!isInRound() && report.reason() != RejectReason.NONE) {
                 throw new IllegalStateException("the exchange rejected a definition: " + report.reason());
             }
-            onReport(report.header(), report.reason() != RejectReason.NONE);
-        }
-
-        private void onReport(ReportHeaderDecoder header, boolean isRefusal) {
-            long clientSeq = header.clientSeq();
-            if (answers == null || clientSeq == ReportHeaderDecoder.clientSeqNullValue() || clientSeq < firstSeq) {
-                return;
-            }
-            boolean isFurther = clientSeq == lastSeq;
-            if (isFurther && !market.mix.hasOneReportEach()) {
-                return;
-            }
-            lastSeq = clientSeq;
-            long number = (clientSeq - firstSeq) * lanes.length + index;
-            answers.onAnswer(number, header.transactTime());
-            if (isRefusal && !market.mix.hasRefusals()) {
-                answers.onRefused(number);
-            }
-        }
-
-        @Override
-        public void onRefused(RejectReason reason) {
-            throw new PeerLostException("the exchange rejected session " + (index + 1) + ": " + reason);
-        }
-
-        @Override
-        public void onTerminated(TerminationReason reason) {
-            throw new PeerLostException("session " + (index + 1) + " has ended: " + reason);
+            super.onAdminReport(report);
         }
     }
 }

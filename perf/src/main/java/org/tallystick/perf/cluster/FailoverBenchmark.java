@@ -18,6 +18,7 @@ import org.tallystick.node.storage.RecordsComparison;
 import org.tallystick.perf.mix.TradedBook;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Benchmark;
+import org.tallystick.perf.rig.SteadyLoad;
 
 /** Time from the kill of a leader under a steady load until orders are acknowledged again. */
 public record FailoverBenchmark(ClusterTerms terms) implements Benchmark {

@@ -28,7 +28,7 @@ import org.tallystick.perf.mix.ExpiringOrders;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
-import org.tallystick.perf.rig.OpenLoop;
+import org.tallystick.perf.rig.LoadDriver;
 import org.tallystick.perf.rig.Round;
 import org.tallystick.perf.rig.RoundResult;
 import org.tallystick.perf.rig.WallClock;
@@ -148,13 +148,13 @@ public record FeedBenchmark(ClusterTerms terms, Duration warmUp, Duration steady
             throws IOException {
         listener.onProgress("warming up", "", 0, 0);
         Round round = new Round(terms.ratePerSecond(), Duration.ZERO, steady, GRACE, 1);
-        OpenLoop.run(trader, trader.idle, round.lasting(Duration.ZERO, warmUp));
+        LoadDriver.atRate(trader, trader.idle, round.lasting(Duration.ZERO, warmUp));
         reader.losses.set(0);
         for (int i = 1; i <= terms.rounds(); i++) {
             listener.onProgress("trading", "rounds", i - 1L, terms.rounds());
             socket.takeTradeAges();
             reader.ages.reset();
-            RoundResult result = OpenLoop.run(trader, trader.idle, round);
+            RoundResult result = LoadDriver.atRate(trader, trader.idle, round);
             notes.round(BenchRun.EXCHANGE, i, result);
             double ownNs = note(notes, OWN_REPORT, result.fromLog());
             double feedNs = note(notes, "to a reader of the public feed", reader.ages.getIntervalHistogram());

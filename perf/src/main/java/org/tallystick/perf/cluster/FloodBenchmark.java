@@ -24,6 +24,7 @@ import org.tallystick.perf.mix.TradedBook;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Benchmark;
 import org.tallystick.perf.rig.RoundResult;
+import org.tallystick.perf.rig.SteadyLoad;
 
 /**
  * Round trips of a quiet trader: alone, while another participant floods, and while that one floods under a limit.
@@ -168,10 +169,7 @@ public record FloodBenchmark(ClusterTerms terms, long roundNs, long warmUpNs, lo
         }
 
         private Histogram trade(long durationNs) {
-            SteadyLoad load = new SteadyLoad(quiet, quiet.idle, plan.terms.ratePerSecond());
-            Histogram times = load.round(durationNs);
-            doubts.addAll(load.doubts());
-            return times;
+            return SteadyLoad.round(quiet, quiet.idle, plan.terms.ratePerSecond(), durationNs, doubts);
         }
 
         /** Returns how long it took until the flooder's mass cancel got its response. */

@@ -14,11 +14,6 @@ record FloorDeployment(Floor floor) implements Deployment {
     }
 
     @Override
-    public boolean isNew() {
-        return false;
-    }
-
-    @Override
     public void leave() {}
 
     @Override
@@ -29,11 +24,6 @@ record FloorDeployment(Floor floor) implements Deployment {
     @Override
     public List<CounterValues> counters() {
         return List.of();
-    }
-
-    @Override
-    public int leader() {
-        return 0;
     }
 
     @Override

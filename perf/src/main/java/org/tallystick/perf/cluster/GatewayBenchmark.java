@@ -15,7 +15,7 @@ import org.tallystick.perf.mix.ExpiringOrders;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
-import org.tallystick.perf.rig.OpenLoop;
+import org.tallystick.perf.rig.LoadDriver;
 import org.tallystick.perf.rig.Round;
 import org.tallystick.perf.rig.RoundResult;
 import org.tallystick.perf.web.Audience;
@@ -107,11 +107,11 @@ public record GatewayBenchmark(ClusterTerms terms, int readers, Duration warmUp,
     /** While it posts, the binary client is kept alive, and reads of the expiry of its orders. */
     private record Turns(ExchangeClient binary, OrderPoster poster) implements IdleStrategy {
         RoundResult send(Round round) {
-            return OpenLoop.run(binary, binary.idle, round);
+            return LoadDriver.atRate(binary, binary.idle, round);
         }
 
         RoundResult post(Round round) {
-            return OpenLoop.run(poster, this, round.lanes(OrderPoster.CONNECTIONS));
+            return LoadDriver.atRate(poster, this, round.lanes(OrderPoster.CONNECTIONS));
         }
 
         @Override

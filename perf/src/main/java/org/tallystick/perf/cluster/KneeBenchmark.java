@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Benchmark;
-import org.tallystick.perf.rig.OpenLoop;
+import org.tallystick.perf.rig.LoadDriver;
 
 /** Climbs a ladder of rates until one is not kept: how round trips grow on the way, and how far it goes. */
 public record KneeBenchmark(RigTerms terms, List<Long> rates) implements Benchmark {
@@ -32,7 +32,7 @@ public record KneeBenchmark(RigTerms terms, List<Long> rates) implements Benchma
                             entrant,
                             entrant.name,
                             round,
-                            peer -> OpenLoop.run(
+                            peer -> LoadDriver.atRate(
                                     peer, entrant.idle(), terms.round().rate(rate)))
                     .isGood();
             if (!isKept) {

@@ -1,5 +1,6 @@
 package org.tallystick.perf.cluster;
 
+import org.tallystick.client.ExchangeSession;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.perf.mix.Mix;
 
@@ -34,6 +35,16 @@ public final class Market {
         this.mix = mix;
         ringBytes = Math.max(LEAST_RING_BYTES, Math.min(GREATEST_RING_BYTES, ALL_RINGS_BYTES / sessions));
         maxUnanswered = maxUnanswered(ringBytes);
+    }
+
+    /** Sends the next message of the mix, whichever session has sent the one before. */
+    Mix.Sender sender(ExchangeSession session) {
+        Mix.Sender messages = mix.sender(session);
+        return any -> {
+            long clientSeq = messages.send(sent);
+            sent += clientSeq < 0 ? 0 : 1;
+            return clientSeq;
+        };
     }
 
     /** The messages in flight whose reports fit into a ring of this size. */

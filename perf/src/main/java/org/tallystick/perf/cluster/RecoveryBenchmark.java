@@ -16,6 +16,7 @@ import org.tallystick.perf.mix.TradedBook;
 import org.tallystick.perf.rig.Access;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Benchmark;
+import org.tallystick.perf.rig.SteadyLoad;
 
 /** Time that a single node takes to start, with rising numbers of commands in its log, and of orders in a snapshot. */
 public record RecoveryBenchmark(ClusterTerms terms, List<Long> commands, List<Long> orders) implements Benchmark {

@@ -15,6 +15,7 @@ import org.tallystick.perf.mix.MixSizes;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
+import org.tallystick.perf.rig.SteadyLoad;
 
 /** Speed of offline replays of a stopped node's log, which must all end with the same state; the first does not count. */
 public record ReplayBenchmark(MixChoice mix, long commands, int rounds) implements Benchmark {

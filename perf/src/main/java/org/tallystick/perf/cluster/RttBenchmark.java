@@ -11,8 +11,8 @@ import org.tallystick.perf.floor.Floor;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
+import org.tallystick.perf.rig.LoadDriver;
 import org.tallystick.perf.rig.NodeAllocation;
-import org.tallystick.perf.rig.OpenLoop;
 import org.tallystick.perf.rig.Round;
 
 /** Round trips at a steady rate, from when each message was due, beside those of the echo and, unless embedded, the floor. */
@@ -36,7 +36,7 @@ public record RttBenchmark(RigTerms terms, boolean hasFloor) implements Benchmar
                     intervalsUs.add(floor.batchIntervalNs() / 1_000);
                     contest.measure(entrant, entrant.name, round, peer -> floor.measure(peer, terms.round()));
                 } else {
-                    contest.measureLegs(entrant, round, peer -> OpenLoop.run(peer, entrant.idle(), terms.round()));
+                    contest.measureLegs(entrant, round, peer -> LoadDriver.atRate(peer, entrant.idle(), terms.round()));
                 }
             });
             if (floor != null) {
@@ -89,13 +89,13 @@ public record RttBenchmark(RigTerms terms, boolean hasFloor) implements Benchmar
                 for (long process : entrant.deployment.processes()) {
                     nodes.add(new NodeAllocation(process));
                 }
-                OpenLoop.run(entrant.peer(), entrant.idle(), terms.round().lasting(terms.warmUp(), steady));
+                LoadDriver.atRate(entrant.peer(), entrant.idle(), terms.round().lasting(terms.warmUp(), steady));
                 List<Map<Long, Long>> first = read(nodes);
                 Contest.poll(entrant, steady.toNanos());
                 List<Map<Long, Long>> calm = read(nodes);
                 Round load = terms.round().lasting(Duration.ZERO, steady);
                 long messages =
-                        OpenLoop.run(entrant.peer(), entrant.idle(), load).answered();
+                        LoadDriver.atRate(entrant.peer(), entrant.idle(), load).answered();
                 List<Map<Long, Long>> loaded = read(nodes);
                 double greatestWithTime = 0;
                 double greatestOfMessage = 0;

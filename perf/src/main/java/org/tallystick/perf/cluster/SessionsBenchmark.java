@@ -8,7 +8,7 @@ import java.util.List;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
-import org.tallystick.perf.rig.OpenLoop;
+import org.tallystick.perf.rig.LoadDriver;
 
 /** Round trips of the same messages from different numbers of sessions; the first number is what others are compared with. */
 public record SessionsBenchmark(RigTerms terms, List<Integer> counts) implements Benchmark {
@@ -37,7 +37,8 @@ public record SessionsBenchmark(RigTerms terms, List<Integer> counts) implements
                     entrant,
                     name(count),
                     round,
-                    peer -> OpenLoop.run(peer, entrant.idle(), terms.round().lanes(count)));
+                    peer -> LoadDriver.atRate(
+                            peer, entrant.idle(), terms.round().lanes(count)));
         }
     }
 

@@ -27,6 +27,7 @@ import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
 import org.tallystick.perf.rig.RoundResult;
 import org.tallystick.perf.rig.Spread;
+import org.tallystick.perf.rig.SteadyLoad;
 
 /** Round trips of a client while another one, which hears of each of its orders, reads its reports, and while it does not. */
 public record SlowClientBenchmark(ClusterTerms terms, long roundNs) implements Benchmark {
@@ -81,10 +82,7 @@ public record SlowClientBenchmark(ClusterTerms terms, long roundNs) implements B
 
     /** Every round begins and ends with nothing unanswered: a delay stays in its round. */
     private Histogram trade(ExchangeClient client, long durationNs, List<String> doubts) {
-        SteadyLoad load = new SteadyLoad(client, client.idle, terms.ratePerSecond());
-        Histogram times = load.round(durationNs);
-        doubts.addAll(load.doubts());
-        return times;
+        return SteadyLoad.round(client, client.idle, terms.ratePerSecond(), durationNs, doubts);
     }
 
     private static void noteTimes(BenchNotes notes, String series, ObjectNode details) {

@@ -17,6 +17,7 @@ import org.tallystick.node.local.SnapshotTaken;
 import org.tallystick.perf.mix.TradedBook;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Benchmark;
+import org.tallystick.perf.rig.SteadyLoad;
 
 /** Pause of a market with so many resting orders during snapshots, and the time that they add to a start. */
 public record SnapshotBenchmark(ClusterTerms terms, long orders) implements Benchmark {

@@ -9,7 +9,7 @@ import org.tallystick.node.local.ProcessUse;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
-import org.tallystick.perf.rig.OpenLoop;
+import org.tallystick.perf.rig.LoadDriver;
 import org.tallystick.perf.rig.Peer;
 import org.tallystick.perf.rig.Round;
 
@@ -23,13 +23,13 @@ public record SoakBenchmark(RigTerms terms) implements Benchmark {
             Entrant entrant = contest.addExchange(BenchRun.EXCHANGE, terms.durability(), terms.sessions());
             Peer peer = entrant.enter(terms.sessions());
             if (!terms.warmUp().isZero()) {
-                OpenLoop.run(peer, entrant.idle(), terms.round().lasting(Duration.ZERO, terms.warmUp()));
+                LoadDriver.atRate(peer, entrant.idle(), terms.round().lasting(Duration.ZERO, terms.warmUp()));
             }
             Round steady = terms.round().lasting(Duration.ZERO, terms.steady());
             List<Long> first = memory(entrant);
             for (int i = 1; i <= terms.rounds(); i++) {
                 listener.onProgress("soaking", "rounds", i - 1L, terms.rounds());
-                contest.measureLegs(entrant, i, each -> OpenLoop.run(each, entrant.idle(), steady));
+                contest.measureLegs(entrant, i, each -> LoadDriver.atRate(each, entrant.idle(), steady));
                 notes.sample();
                 noteChange(notes, first, memory(entrant));
                 notes.finish();

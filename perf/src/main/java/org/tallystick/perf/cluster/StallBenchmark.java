@@ -115,7 +115,10 @@ public record StallBenchmark(ClusterTerms terms, List<StallSequence> sequences, 
         notes.figure(series + ": longest wait", "ms").add(times.getMaxValue() / 1e6);
     }
 
-    /** Times each order from when it was due, for as long as the other trader is busy. */
+    /**
+     * Times each order from when it was due, for as long as the other trader is busy. The orders go through a {@link Trader},
+     * and not through the rig's bare sessions.
+     */
     private Histogram trade(Trader quiet, Runnable other) {
         CompletableFuture<Void> busy = CompletableFuture.runAsync(other, task -> new Thread(task, "heavy").start());
         Histogram times = new Histogram(DIGITS);

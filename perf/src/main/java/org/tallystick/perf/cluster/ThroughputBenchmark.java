@@ -15,7 +15,7 @@ import org.tallystick.perf.echo.EchoClient;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
-import org.tallystick.perf.rig.ClosedLoop;
+import org.tallystick.perf.rig.LoadDriver;
 import org.tallystick.perf.rig.Peer;
 import org.tallystick.perf.rig.Round;
 import org.tallystick.perf.rig.RoundResult;
@@ -60,7 +60,7 @@ public record ThroughputBenchmark(RigTerms terms, boolean hasDisk) implements Be
                     int window = windows.computeIfAbsent(owner, any -> findWindow(entrant, round));
                     windows.put(name, window);
                     contest.measureLegs(
-                            entrant, name, number, peer -> ClosedLoop.run(peer, entrant.idle(), round, window));
+                            entrant, name, number, peer -> LoadDriver.atFullLoad(peer, entrant.idle(), round, window));
                 }
             });
             windows.forEach((name, window) ->
@@ -91,7 +91,7 @@ public record ThroughputBenchmark(RigTerms terms, boolean hasDisk) implements Be
             int window = 0;
             while (window < greatest) {
                 window = Math.min(greatest, Math.max(LEAST_WINDOW, 4 * window));
-                RoundResult result = ClosedLoop.run(peer, idle, trial, window);
+                RoundResult result = LoadDriver.atFullLoad(peer, idle, trial, window);
                 rates.merge(window, result.achievedPerSecond(), Double::sum);
             }
         }

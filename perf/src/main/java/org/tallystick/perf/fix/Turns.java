@@ -9,8 +9,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.perf.cluster.MeteredPeer;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Benchmark;
-import org.tallystick.perf.rig.ClosedLoop;
-import org.tallystick.perf.rig.OpenLoop;
+import org.tallystick.perf.rig.LoadDriver;
 import org.tallystick.perf.rig.Peer;
 import org.tallystick.perf.rig.Round;
 import org.tallystick.perf.rig.RoundResult;
@@ -52,7 +51,7 @@ final class Turns implements IdleStrategy {
 
     void warm(Participant participant, Round round, int window) throws IOException {
         listener.onProgress("warming up " + participant.name, "", 0, 0);
-        RoundResult result = ClosedLoop.run(participant.client, this, round.lanes(participant.lanes), window);
+        RoundResult result = LoadDriver.atFullLoad(participant.client, this, round.lanes(participant.lanes), window);
         if (!result.isGood()) {
             throw new IOException("the warm-up of " + participant.name + " ended with " + result.verdict());
         }
@@ -73,8 +72,8 @@ final class Turns implements IdleStrategy {
 
     private RoundResult run(Peer client, Round round) {
         return round.ratePerSecond() == 0
-                ? ClosedLoop.run(client, this, round, WINDOW)
-                : OpenLoop.run(client, this, round);
+                ? LoadDriver.atFullLoad(client, this, round, WINDOW)
+                : LoadDriver.atRate(client, this, round);
     }
 
     @Override

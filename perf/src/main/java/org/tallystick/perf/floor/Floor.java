@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
 import org.tallystick.base.Sleeper;
 import org.tallystick.perf.rig.Compilers;
-import org.tallystick.perf.rig.OpenLoop;
+import org.tallystick.perf.rig.LoadDriver;
 import org.tallystick.perf.rig.Peer;
 import org.tallystick.perf.rig.Round;
 import org.tallystick.perf.rig.RoundResult;
@@ -107,7 +107,7 @@ public final class Floor implements AutoCloseable {
         return CompletableFuture.supplyAsync(
                         () -> {
                             Sleeper.sharpenTimers();
-                            return OpenLoop.run(peer, client, round);
+                            return LoadDriver.atRate(peer, client, round);
                         },
                         Floor::startThread)
                 .join();

@@ -3,7 +3,7 @@ package org.tallystick.perf.floor;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.perf.rig.Pause;
 import org.tallystick.perf.rig.Peer;
 import org.tallystick.perf.rig.PeerLostException;
 
@@ -11,7 +11,7 @@ import org.tallystick.perf.rig.PeerLostException;
  * The floor's client, and its way to wait. The sender sleeps until the next message is due, while a second thread blocks
  * on the socket and notes when each answer arrives.
  */
-final class FloorClient implements Peer, IdleStrategy {
+final class FloorClient implements Peer, Pause {
     private static final int MAX_IN_FLIGHT = 1 << 18;
     private static final long REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -116,17 +116,9 @@ final class FloorClient implements Peer, IdleStrategy {
     @Override
     public void idle(int workCount) {
         if (workCount == 0) {
-            idle();
+            LockSupport.parkNanos(taken == roundStart || taken == roundEnd ? NAP_NS : nextDueNs - System.nanoTime());
         }
     }
-
-    @Override
-    public void idle() {
-        LockSupport.parkNanos(taken == roundStart || taken == roundEnd ? NAP_NS : nextDueNs - System.nanoTime());
-    }
-
-    @Override
-    public void reset() {}
 
     /** The link belongs to the {@link Floor}, and serves all turns. */
     @Override

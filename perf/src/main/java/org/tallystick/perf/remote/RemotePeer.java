@@ -1,11 +1,10 @@
 package org.tallystick.perf.remote;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.SessionConfig;
+import org.tallystick.client.SessionListener;
 import org.tallystick.client.protection.Refusal;
 import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
@@ -15,24 +14,21 @@ import org.tallystick.codecs.entry.ReportHeaderDecoder;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.LimitKind;
-import org.tallystick.perf.mix.Mix;
-import org.tallystick.perf.rig.Peer;
+import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.codecs.types.TerminationReason;
+import org.tallystick.perf.rig.SessionPeer;
 
 /** The sessions that trade in a running exchange. Any report but the expected one ends the run. */
-final class RemotePeer implements Peer {
+final class RemotePeer extends SessionPeer {
     private final RemoteConnection connection;
     private final ExchangeConnection link;
     private final PassiveOrders orders;
-    private final boolean hasBundles;
-    private final List<Lane> lanes = new ArrayList<>();
-
-    /** Null before the first round, and once the orders are being cancelled. */
-    private Answers answers;
 
     RemotePeer(RemoteConnection connection, PassiveOrders orders, boolean hasBundles) {
+        super(true, false);
         this.connection = connection;
         this.orders = orders;
-        this.hasBundles = hasBundles;
+        bundles(hasBundles);
         link = connection.client.connection();
     }
 
@@ -51,10 +47,9 @@ final class RemotePeer implements Peer {
                     usual.retryAfter(),
                     usual.idleInterval(),
                     usual.maxAge());
-            Lane lane = new Lane(i);
-            lane.session = connection.client.attach(config, lane);
-            lane.sender = orders.sender(lane.session, sessions);
-            lanes.add(lane);
+            Lane lane = new Desk();
+            ExchangeSession session = connection.client.attach(config, lane);
+            lane.use(link, session, orders.sender(session, sessions));
         }
     }
 
@@ -62,30 +57,14 @@ final class RemotePeer implements Peer {
     void drain() {
         connection.client.await("every order is answered", () -> {
             connection.check();
-            return lanes.stream().allMatch(lane -> lane.session.unacknowledged() == 0);
+            return isAnswered();
         });
     }
 
     @Override
     public void begin(Answers next, long count) {
         drain();
-        for (Lane lane : lanes) {
-            lane.firstSeq = lane.session.nextClientSeq();
-        }
-        answers = next;
-    }
-
-    @Override
-    public boolean send(long number, long dueNs) {
-        Lane lane = lanes.get((int) (number % lanes.size()));
-        if (hasBundles) {
-            link.beginBundle();
-        }
-        if (lane.sender.send(lane.sent) < 0) {
-            return false;
-        }
-        lane.sent++;
-        return true;
+        super.begin(next, count);
     }
 
     @Override
@@ -97,15 +76,15 @@ final class RemotePeer implements Peer {
 
     /** Cancels the orders of these sessions and no others, and waits until they are gone. It outlasts a failover. */
     void cancelOrders() {
-        answers = null;
+        end();
         for (Lane lane : lanes) {
-            if (lane.sent > 0) {
-                connection.client.send(() -> lane.session
+            if (lane.count() > 0) {
+                connection.client.send(() -> lane.session()
                         .cancelWhere()
-                        .session(lane.session.sessionId())
+                        .session(lane.session().sessionId())
                         .instrument(orders.instrument().id())
                         .send());
-                connection.client.await("the orders are cancelled", () -> lane.sent == 0);
+                connection.client.await("the orders are cancelled", () -> lane.count() == 0);
             }
         }
     }
@@ -114,24 +93,26 @@ final class RemotePeer implements Peer {
     @Override
     public void close() {
         cancelOrders();
-        lanes.forEach(lane -> lane.session.terminate());
+        lanes.forEach(lane -> lane.session().terminate());
         connection.client.detach(connection.client.session());
         connection.client.await(
-                "the sessions have ended", () -> lanes.stream().allMatch(lane -> lane.session.endReason() != null));
+                "the sessions have ended",
+                () -> lanes.stream().allMatch(lane -> lane.session().endReason() != null));
     }
 
-    private final class Lane extends RemoteConnection.SessionWatch {
-        private final int index;
-        private ExchangeSession session;
-        private Mix.Sender sender;
-        private long firstSeq;
+    /** A session whose count of messages begins again when it has no orders. */
+    private final class Desk extends Lane {
 
-        /** Messages since the session last had no orders. */
-        private long sent;
+        private final SessionListener watch = new RemoteConnection.SessionWatch(connection);
 
-        private Lane(int index) {
-            super(connection);
-            this.index = index;
+        @Override
+        public void onRefused(RejectReason reason) {
+            watch.onRefused(reason);
+        }
+
+        @Override
+        public void onTerminated(TerminationReason reason) {
+            watch.onTerminated(reason);
         }
 
         @Override
@@ -142,14 +123,14 @@ final class RemotePeer implements Peer {
                         + orders.instrument().symbol() + ".");
             } else if (type == ExecType.REJECTED) {
                 connection.fail(explainRejection(report));
-            } else if (answers != null) {
+            } else if (isInRound()) {
                 long clientSeq = report.header().clientSeq();
                 if (clientSeq == ReportHeaderDecoder.clientSeqNullValue()) {
                     connection.fail("Somebody else has ended or changed an order of the benchmark (" + type
                             + (type == ExecType.CANCELED ? ", " + report.cancelReason() : "") + ").");
                 } else {
                     // The report's time is of the leader's clock.
-                    answers.onAnswer((clientSeq - firstSeq) * lanes.size() + index, Answers.NOT_KNOWN);
+                    answer(clientSeq, Answers.NOT_KNOWN, RejectReason.NONE);
                 }
             }
         }
@@ -177,12 +158,12 @@ final class RemotePeer implements Peer {
 
         @Override
         public void onMassCancelReport(MassCancelReportDecoder report) {
-            sent = 0;
+            restart();
         }
 
         @Override
         public void onReportsLost(long fromReportSeq, long nextReportSeq) {
-            if (answers != null) {
+            if (isInRound()) {
                 connection.fail("Reports were lost, because this client read them too slowly.");
             }
         }

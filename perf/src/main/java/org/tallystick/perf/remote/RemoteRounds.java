@@ -11,8 +11,7 @@ import org.tallystick.perf.cluster.ThroughputBenchmark;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
-import org.tallystick.perf.rig.ClosedLoop;
-import org.tallystick.perf.rig.OpenLoop;
+import org.tallystick.perf.rig.LoadDriver;
 import org.tallystick.perf.rig.Round;
 import org.tallystick.perf.rig.RoundResult;
 
@@ -37,14 +36,14 @@ record RemoteRounds(
     void throughput() throws IOException {
         Round fullLoad = terms.round().rate(0);
         if (!terms.warmUp().isZero()) {
-            ClosedLoop.run(peer, connection.idle, fullLoad.lasting(Duration.ZERO, terms.warmUp()), maxInFlight);
+            LoadDriver.atFullLoad(peer, connection.idle, fullLoad.lasting(Duration.ZERO, terms.warmUp()), maxInFlight);
         }
         int window = ThroughputBenchmark.findWindow(peer, connection.idle, fullLoad, maxInFlight);
         notes.remark(
                 "%,d messages in flight; %s",
                 window, window < maxInFlight ? "more made almost no difference" : "more --sessions may raise the rate");
         for (int round = 1; round <= terms.rounds(); round++) {
-            measure(round, () -> ClosedLoop.run(peer, connection.idle, fullLoad, window));
+            measure(round, () -> LoadDriver.atFullLoad(peer, connection.idle, fullLoad, window));
         }
     }
 
@@ -64,7 +63,8 @@ record RemoteRounds(
 
     private RoundResult atRate(int round, long rate) throws IOException {
         return measure(
-                round, () -> OpenLoop.run(peer, connection.idle, terms.round().rate(rate)));
+                round,
+                () -> LoadDriver.atRate(peer, connection.idle, terms.round().rate(rate)));
     }
 
     private RoundResult measure(int round, Supplier<RoundResult> loop) throws IOException {

@@ -15,52 +15,39 @@ import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.SessionConfig;
-import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.ClientKey;
-import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
-import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
-import org.tallystick.codecs.entry.MassQuoteReportDecoder;
-import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
-import org.tallystick.codecs.entry.ReportHeaderDecoder;
-import org.tallystick.codecs.types.ExecType;
 import org.tallystick.codecs.types.ListKind;
-import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.gateway.common.ServerCertificate;
-import org.tallystick.perf.mix.Mix;
-import org.tallystick.perf.rig.Peer;
+import org.tallystick.perf.rig.Pause;
 import org.tallystick.perf.rig.PeerLostException;
+import org.tallystick.perf.rig.SessionPeer;
 
 /**
  * The firms and market makers of a {@link TradingPlan}, all on the calling thread. Firms connect to the nodes. Makers connect
  * over TLS if the venue has a binary gateway, and otherwise to the nodes too.
  */
-final class Traders implements Peer, IdleStrategy {
+final class Traders extends SessionPeer implements Pause {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long QUOTE_NAP_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
-    /** Commands sent, fills reported, and changes of the leader, since the start. */
-    long commands;
-
-    long fills;
+    /** Changes of the leader since the start. */
     int failovers;
-
-    /** Why the last rejected command was rejected. */
-    RejectReason rejection;
 
     private final Runnable checkNotStopped;
     private final List<RemoteExchange> endpoints = new ArrayList<>();
     private final List<ExchangeConnection> connections = new ArrayList<>();
-    private final List<Lane> lanes = new ArrayList<>();
+
     private final List<ExchangeSession> makers = new ArrayList<>();
     private IdleStrategy driver;
-    private Answers answers;
+
     private String loss;
 
     /** {@code checkNotStopped} throws once the user has interrupted the run. */
     Traders(Runnable checkNotStopped) {
+        super(false, false);
         this.checkNotStopped = checkNotStopped;
     }
 
@@ -101,70 +88,44 @@ final class Traders implements Peer, IdleStrategy {
         BlockingClient<IOException> client =
                 new BlockingClient<>(connection, work -> pause(), TIMEOUT, text -> new IOException(name + ": " + text));
         for (int i = 1; i <= (firm < 0 ? 1 : TradingPlan.SESSIONS_OF_A_FIRM); i++) {
-            Lane lane = new Lane(lanes.size(), connection);
-            lane.session = client.attach(SessionConfig.of(name, "desk-" + i), lane);
-            int accountId = client.list(lane.session.listing().begin(ListKind.ACCOUNTS), ListedAccountDecoder::new)
+            Lane lane = new Lane();
+            ExchangeSession session = client.attach(SessionConfig.of(name, "desk-" + i), lane);
+            int accountId = client.list(session.listing().begin(ListKind.ACCOUNTS), ListedAccountDecoder::new)
                     .get(0)
                     .accountId();
             int[] instruments =
-                    client
-                            .list(lane.session.listing().begin(ListKind.INSTRUMENTS), ListedInstrumentDecoder::new)
-                            .stream()
+                    client.list(session.listing().begin(ListKind.INSTRUMENTS), ListedInstrumentDecoder::new).stream()
                             .mapToInt(ListedInstrumentDecoder::instrumentId)
                             .toArray();
             if (firm < 0) {
-                lane.sender = TradingPlan.quotes(lane.session, accountId, instruments);
-                makers.add(lane.session);
+                lane.use(connection, session, TradingPlan.quotes(session, accountId, instruments));
+                makers.add(session);
             } else {
-                lane.sender = new TradingPlan.Orders(lane.session, accountId, firm, lane.index, instruments);
+                lane.use(
+                        connection,
+                        session,
+                        new TradingPlan.Orders(session, accountId, firm, lanes.size(), instruments));
             }
-            lanes.add(lane);
         }
     }
 
-    int lanes() {
+    int sessions() {
         return lanes.size();
     }
 
-    boolean isAnswered() {
-        return lanes.stream().allMatch(lane -> lane.session.unacknowledged() == 0);
-    }
-
-    /** Whether a connection has ended for good. */
+    /** Whether a connection or a session has ended for good. */
     boolean isLost() {
         return loss != null;
+    }
+
+    @Override
+    protected void onLost(String why) {
+        loss = why;
     }
 
     /** Waits a moment between rounds, and keeps the connections alive. */
     void pause() {
         driver.idle(pollAll());
-    }
-
-    @Override
-    public void begin(Answers next, long count) {
-        for (Lane lane : lanes) {
-            lane.firstSeq = lane.session.nextClientSeq();
-            lane.lastSeq = lane.firstSeq - 1;
-        }
-        answers = next;
-    }
-
-    /** Ends a round. Later reports are not timed. */
-    void end() {
-        answers = null;
-    }
-
-    @Override
-    public boolean send(long number, long dueNs) {
-        Lane lane = lanes.get((int) (number % lanes.size()));
-        // The next poll ends the bundle, so it holds what is due together.
-        lane.connection.beginBundle();
-        if (lane.sender.send(lane.sent) < 0) {
-            return false;
-        }
-        lane.sent++;
-        commands++;
-        return true;
     }
 
     @Override
@@ -204,16 +165,6 @@ final class Traders implements Peer, IdleStrategy {
     }
 
     @Override
-    public void idle() {
-        idle(0);
-    }
-
-    @Override
-    public void reset() {
-        driver.reset();
-    }
-
-    @Override
     public void close() {
         CloseHelper.quietCloseAll(connections);
         CloseHelper.quietCloseAll(endpoints);
@@ -235,62 +186,6 @@ final class Traders implements Peer, IdleStrategy {
         @Override
         public void onEnded(String detail) {
             loss = "the connection of " + trader + " has ended: " + detail;
-        }
-    }
-
-    /** One session. The first report with a command's number answers that command. */
-    private final class Lane implements SessionListener {
-        private final int index;
-        private final ExchangeConnection connection;
-        private ExchangeSession session;
-        private Mix.Sender sender;
-        private long sent;
-        private long firstSeq;
-        private long lastSeq;
-
-        Lane(int index, ExchangeConnection connection) {
-            this.index = index;
-            this.connection = connection;
-        }
-
-        @Override
-        public void onExecutionReport(ExecutionReportDecoder report) {
-            ExecType type = report.execType();
-            fills += type == ExecType.TRADE ? 1 : 0;
-            answer(report.header(), type == ExecType.REJECTED ? report.rejectReason() : RejectReason.NONE);
-        }
-
-        @Override
-        public void onMassQuoteReport(MassQuoteReportDecoder report) {
-            RejectReason reason = RejectReason.NONE;
-            for (MassQuoteReportDecoder.SidesDecoder side : report.sides()) {
-                reason = reason == RejectReason.NONE ? side.reason() : reason;
-            }
-            answer(report.header(), reason);
-        }
-
-        @Override
-        public void onOrderCancelReject(OrderCancelRejectDecoder reject) {
-            answer(reject.header(), reject.reason());
-        }
-
-        @Override
-        public void onBusinessMessageReject(BusinessMessageRejectDecoder reject) {
-            answer(reject.header(), reject.reason());
-        }
-
-        private void answer(ReportHeaderDecoder header, RejectReason reason) {
-            long clientSeq = header.clientSeq();
-            if (answers == null || clientSeq == ReportHeaderDecoder.clientSeqNullValue() || clientSeq <= lastSeq) {
-                return;
-            }
-            lastSeq = clientSeq;
-            long number = (clientSeq - firstSeq) * lanes.size() + index;
-            answers.onAnswer(number, header.transactTime());
-            if (reason != RejectReason.NONE) {
-                rejection = reason;
-                answers.onRefused(number);
-            }
         }
     }
 }

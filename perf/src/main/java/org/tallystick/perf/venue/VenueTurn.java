@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.tallystick.perf.rig.Benchmark;
-import org.tallystick.perf.rig.OpenLoop;
+import org.tallystick.perf.rig.LoadDriver;
 import org.tallystick.perf.rig.Round;
 import org.tallystick.perf.rig.RoundResult;
 
@@ -107,14 +107,11 @@ final class VenueTurn {
             throws IOException {
         String where = name + ": " + stage + VenueFigures.at(rate);
         listener.onProgress(where, "", 0, 0);
-        long commands = traders.commands;
-        long fills = traders.fills;
         int failovers = traders.failovers;
-        traders.rejection = null;
         try (PartWatch watch = new PartWatch(venue, leadIn.plus(length), terms.catchUp())) {
             long cpuBeforeNs = ownCpuNs();
-            RoundResult result =
-                    OpenLoop.run(traders, traders, new Round(rate, leadIn, length, Round.GRACE, traders.lanes()));
+            RoundResult result = LoadDriver.atRate(
+                    traders, traders, new Round(rate, leadIn, length, Round.GRACE, traders.sessions()));
             long cpuNs = ownCpuNs() - cpuBeforeNs;
             traders.end();
             if (customer != null) {
@@ -130,8 +127,8 @@ final class VenueTurn {
             if (traders.failovers > failovers) {
                 figures.remark(where + " includes a change of the leader");
             }
-            VenueRound round = new VenueRound(
-                    result, traders.commands - commands, traders.fills - fills, cpuNs, watch.readings(status), problem);
+            VenueRound round =
+                    new VenueRound(result, traders.sent(), traders.fills(), cpuNs, watch.readings(status), problem);
             isBroken = !round.breakdowns().isEmpty();
             return round;
         }
@@ -148,7 +145,7 @@ final class VenueTurn {
             }
             traders.pause();
         }
-        return traders.rejection == null ? null : "a command was rejected with " + traders.rejection;
+        return traders.rejection() == null ? null : "a command was rejected with " + traders.rejection();
     }
 
     private static long ownCpuNs() {

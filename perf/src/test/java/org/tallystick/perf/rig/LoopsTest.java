@@ -20,7 +20,7 @@ final class LoopsTest {
     private final Rehearsal peer = new Rehearsal();
 
     private RoundResult open(long rate) {
-        return OpenLoop.run(
+        return LoadDriver.atRate(
                 peer, YieldingIdleStrategy.INSTANCE, new Round(rate, WARM_UP, STEADY, Duration.ofMillis(100), 1));
     }
 
@@ -85,7 +85,7 @@ final class LoopsTest {
         peer.delayed = 16;
         Round round = new Round(0, Duration.ofMillis(50), Duration.ofSeconds(2), Duration.ofSeconds(2), 1);
 
-        RoundResult result = ClosedLoop.run(peer, YieldingIdleStrategy.INSTANCE, round, 16);
+        RoundResult result = LoadDriver.atFullLoad(peer, YieldingIdleStrategy.INSTANCE, round, 16);
 
         assertEquals(16, peer.mostUnderWay);
         assertTrue(result.isGood(), result::verdict);

@@ -1,4 +1,4 @@
-package org.tallystick.perf.cluster;
+package org.tallystick.perf.rig;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -8,12 +8,12 @@ import org.HdrHistogram.Histogram;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.base.WakingIdle;
-import org.tallystick.perf.rig.Benchmark;
-import org.tallystick.perf.rig.Peer;
-import org.tallystick.perf.rig.Schedule;
 
-/** Sends messages at a steady rate while something happens to the nodes, and checks that each is answered once, in order. */
-final class SteadyLoad implements Peer.Answers {
+/**
+ * Sends messages at a steady rate while something happens to the nodes, and checks that each is answered once, in order.
+ * Unlike a round of the {@link LoadDriver}, the load has no end that is known in advance, and its caller drives each step.
+ */
+public final class SteadyLoad implements Peer.Answers {
     private static final int DIGITS = 3;
     /** Messages sent between two looks at the answers. */
     private static final int BURST = 32;
@@ -39,7 +39,7 @@ final class SteadyLoad implements Peer.Answers {
     private long longestGapNs;
 
     /** Begins: the first message is due now. */
-    SteadyLoad(Peer peer, IdleStrategy idle, long ratePerSecond) {
+    public SteadyLoad(Peer peer, IdleStrategy idle, long ratePerSecond) {
         this.peer = peer;
         this.idle = idle;
         peer.begin(this, 0);
@@ -47,7 +47,7 @@ final class SteadyLoad implements Peer.Answers {
         schedule = new Schedule(lastAnswerNs, ratePerSecond);
     }
 
-    void run(long durationNs) {
+    public void run(long durationNs) {
         long untilNs = System.nanoTime() + durationNs;
         while (System.nanoTime() - untilNs < 0) {
             step();
@@ -58,7 +58,7 @@ final class SteadyLoad implements Peer.Answers {
      * Sends every message that is due within this time, and returns the round trips once all are answered. A pause near the
      * end thus shows in the times, instead of leaving messages unsent.
      */
-    Histogram round(long durationNs) {
+    public Histogram round(long durationNs) {
         long untilNs = System.nanoTime() + durationNs + TIMEOUT_NS;
         end = 0;
         while (schedule.dueNs(end) - schedule.dueNs(0) < durationNs) {
@@ -70,8 +70,17 @@ final class SteadyLoad implements Peer.Answers {
         return takeTimes();
     }
 
+    /** A {@link #round} of a new load, which adds to the doubts. A delay stays in its round. */
+    public static Histogram round(
+            Peer peer, IdleStrategy idle, long ratePerSecond, long durationNs, List<String> doubts) {
+        SteadyLoad load = new SteadyLoad(peer, idle, ratePerSecond);
+        Histogram times = load.round(durationNs);
+        doubts.addAll(load.doubts());
+        return times;
+    }
+
     /** Sends so many messages as fast as they are answered. */
-    static void send(Peer peer, IdleStrategy idle, long count, Benchmark.Listener listener) throws IOException {
+    public static void send(Peer peer, IdleStrategy idle, long count, Benchmark.Listener listener) throws IOException {
         SteadyLoad load = new SteadyLoad(peer, idle, GREATEST_RATE);
         load.end = count;
         while (load.answered < count) {
@@ -86,7 +95,7 @@ final class SteadyLoad implements Peer.Answers {
     }
 
     /** Sends what is due, as far as it is taken, and reads answers. */
-    void step() {
+    public void step() {
         boolean isBackPressured = false;
         for (int i = 0; i < BURST && sent < end; i++) {
             long dueNs = schedule.dueNs(sent);
@@ -110,7 +119,7 @@ final class SteadyLoad implements Peer.Answers {
     }
 
     /** Reads until everything is answered, or for so long. */
-    void awaitAnswers(long timeoutNs) {
+    public void awaitAnswers(long timeoutNs) {
         long untilNs = System.nanoTime() + timeoutNs;
         while (answered < sent && System.nanoTime() - untilNs < 0) {
             idle.idle(peer.poll());
@@ -118,44 +127,44 @@ final class SteadyLoad implements Peer.Answers {
     }
 
     /** From now on the first answer to a message that is due at {@code atNs} or later is looked for. */
-    void mark(long atNs) {
+    public void mark(long atNs) {
         markNs = atNs;
         afterMarkNs = 0;
     }
 
     /** Time of that answer, 0 before. */
-    long afterMarkNs() {
+    public long afterMarkNs() {
         return afterMarkNs;
     }
 
-    void forgetGap() {
+    public void forgetGap() {
         longestGapNs = 0;
     }
 
     /** Longest time without an answer since it was forgotten; the present one counts. */
-    long longestGapNs() {
+    public long longestGapNs() {
         return Math.max(longestGapNs, System.nanoTime() - lastAnswerNs);
     }
 
     /** Times of the answers since the histogram was last taken. */
-    LongArrayList answersNs() {
+    public LongArrayList answersNs() {
         return answersNs;
     }
 
     /** The round trips so far; they begin anew. */
-    Histogram takeTimes() {
+    public Histogram takeTimes() {
         Histogram taken = times;
         times = new Histogram(DIGITS);
         answersNs.clear();
         return taken;
     }
 
-    long answered() {
+    public long answered() {
         return answered;
     }
 
     /** What was not as promised; to be asked when everything is answered. */
-    List<String> doubts() {
+    public List<String> doubts() {
         List<String> doubts = new ArrayList<>();
         if (answered != sent) {
             doubts.add(sent + " messages were sent, " + answered + " answered");

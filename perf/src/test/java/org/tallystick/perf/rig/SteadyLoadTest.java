@@ -1,4 +1,4 @@
-package org.tallystick.perf.cluster;
+package org.tallystick.perf.rig;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,7 +9,6 @@ import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.Test;
-import org.tallystick.perf.rig.Peer;
 
 /** What the benchmarks would notice: a message that is lost, answered twice, out of order, or refused. */
 final class SteadyLoadTest {
