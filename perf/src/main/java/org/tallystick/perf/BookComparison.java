@@ -5,17 +5,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.tallystick.perf.report.Units;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Spread;
+import org.tallystick.perf.rig.Turns;
 
 /**
  * Books that take turns on the same operations in one thread. In every round each begins empty and is built untimed.
@@ -99,14 +98,12 @@ final class BookComparison {
 
     /** Measures, notes the figures, and returns them with whether all made the same trades in the same order. */
     ObjectNode run(BenchNotes notes) {
-        List<Subject> order = new ArrayList<>(subjects);
         int warmUpRounds = warmUp();
         for (int i = 0; i < rounds; i++) {
-            measure(order, i);
-            Collections.reverse(order);
+            measure(Turns.order(subjects, i + 1), i);
         }
         for (int i = 0; i < SERVICE_TIME_ROUNDS; i++) {
-            order.forEach(this::time);
+            Turns.order(subjects, rounds + 1).forEach(this::time);
         }
         Subject first = subjects.get(0);
         ObjectNode details = JsonNodeFactory.instance
@@ -225,8 +222,7 @@ final class BookComparison {
     private List<Double> ratios(Subject subject, Contender base) {
         return subjects.stream()
                 .filter(peer -> peer.contender == base)
-                .flatMap(peer ->
-                        IntStream.range(0, rounds).mapToObj(i -> peer.cost.cpuNs.get(i) / subject.cost.cpuNs.get(i)))
+                .flatMap(peer -> Turns.ratios(peer.cost.cpuNs, subject.cost.cpuNs).stream())
                 .toList();
     }
 

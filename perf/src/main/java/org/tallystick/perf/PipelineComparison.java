@@ -12,6 +12,7 @@ import java.util.function.ToDoubleFunction;
 import org.tallystick.perf.report.Units;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Spread;
+import org.tallystick.perf.rig.Turns;
 
 /**
  * Our engine with clearing, in one thread, beside exchange-core's whole pipeline, in all its threads. The ratio is of wall time.
@@ -47,13 +48,12 @@ final class PipelineComparison {
         List<Turn> theirs = new ArrayList<>();
         List<Double> ratios = new ArrayList<>();
         for (int round = 0; round < rounds; round++) {
-            if (round % 2 == 0) {
-                ours.add(measure(engines.get()));
-                theirs.add(measurePipeline(waiting, details));
-            } else {
-                theirs.add(measurePipeline(waiting, details));
-                ours.add(measure(engines.get()));
-            }
+            Turns.<Runnable>order(
+                            List.of(
+                                    () -> ours.add(measure(engines.get())),
+                                    () -> theirs.add(measurePipeline(waiting, details))),
+                            round + 1)
+                    .forEach(Runnable::run);
             ratios.add(theirs.get(round).wallNs() / ours.get(round).wallNs());
         }
         ratios.forEach(notes.gain("the cleared engine to exchange-core's pipeline, " + name, "ratio")::add);

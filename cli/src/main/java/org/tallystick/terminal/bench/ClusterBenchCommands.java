@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -91,9 +90,7 @@ final class ClusterBenchCommands {
                 "MESSAGE_RATE. Also shows how much log the flood adds, and how long the flooder's mass cancel waits."
             },
             footer = "  tally bench flood --nodes 3 --out target/flood")
-    static final class Flood extends BenchmarkCommand {
-        @Mixin
-        private ClusterBenchOptions options = new ClusterBenchOptions(1_000, 9, Topology.THREE);
+    static final class Flood extends LoadCommand {
 
         @Option(
                 names = "--flood-rate",
@@ -107,28 +104,16 @@ final class ClusterBenchCommands {
                 description = "The flooder's MESSAGE_RATE in the turns with a limit; default: ${DEFAULT-VALUE}.")
         private long limit = 100;
 
-        @Option(names = "--seconds", paramLabel = "N", description = "Length of a turn; default: ${DEFAULT-VALUE}.")
-        private int seconds = 4;
-
-        @Option(
-                names = "--warm-up",
-                paramLabel = "N",
-                description = "Seconds of flood before the rounds; default: ${DEFAULT-VALUE}.")
-        private int warmUp = 20;
+        Flood() {
+            super(Topology.THREE, 1_000, 9, 4, 20);
+        }
 
         @Override
         Benchmark benchmark() {
             long most = MessageLimits.MAX_MESSAGE_RATE;
             check(floodRate > 0 && floodRate <= most, "--flood-rate must be 1 to " + most + " but was " + floodRate);
             check(limit > 0 && limit <= most, "--limit must be 1 to " + most + " but was " + limit);
-            checkPositive("--seconds", seconds);
-            checkPositive("--warm-up", warmUp);
-            return new FloodBenchmark(
-                    options.terms(Topology.ONE, Topology.THREE, Topology.FIVE),
-                    TimeUnit.SECONDS.toNanos(seconds),
-                    TimeUnit.SECONDS.toNanos(warmUp),
-                    floodRate,
-                    limit);
+            return new FloodBenchmark(terms(), floodRate, limit);
         }
     }
 
@@ -141,35 +126,21 @@ final class ClusterBenchCommands {
                 "the gateway must stay within its heap."
             },
             footer = "  tally bench gateway --readers 1000 --rate 2000 --out target/gateway")
-    static final class GatewayLoad extends BenchmarkCommand {
-        @Mixin
-        private ClusterBenchOptions options = new ClusterBenchOptions(2_000, 3, Topology.ONE);
+    static final class GatewayLoad extends LoadCommand {
 
         @Option(names = "--readers", paramLabel = "N", description = "Beside the stuck one; default: ${DEFAULT-VALUE}.")
         private int readers = 1_000;
 
-        @Option(names = "--seconds", paramLabel = "N", description = "Length of a round; default: ${DEFAULT-VALUE}.")
-        private int seconds = 8;
-
-        @Option(
-                names = "--warm-up",
-                paramLabel = "N",
-                description = "Seconds of POSTs before the rounds; default: ${DEFAULT-VALUE}.")
-        private int warmUp = 30;
+        GatewayLoad() {
+            super(Topology.ONE, 2_000, 3, 8, 30);
+        }
 
         @Override
         Benchmark benchmark() {
             checkPositive("--readers", readers);
             int sockets = SocketLimits.DEFAULT.connections();
             check(readers < sockets, "--readers must be below the " + sockets + " sockets of a gateway");
-            checkPositive("--seconds", seconds);
-            checkPositive("--warm-up", warmUp);
-            return new GatewayBenchmark(
-                    options.terms(Topology.ONE, Topology.THREE, Topology.FIVE),
-                    readers,
-                    Duration.ofSeconds(warmUp),
-                    Duration.ofSeconds(seconds),
-                    commands().mainClass());
+            return new GatewayBenchmark(terms(), readers);
         }
     }
 

@@ -1,12 +1,9 @@
 package org.tallystick.terminal.bench;
 
-import java.time.Duration;
 import org.tallystick.perf.cluster.Topology;
 import org.tallystick.perf.fix.FixBenchmark;
 import org.tallystick.perf.rig.Benchmark;
-import org.tallystick.terminal.bench.ClusterBenchCommands.ClusterBenchOptions;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code tally bench fix}. */
@@ -19,9 +16,7 @@ import picocli.CommandLine.Option;
             "Every order must be answered once, in order, and not be rejected."
         },
         footer = "  tally bench fix --sessions 500 --out target/fix")
-final class FixBenchCommand extends BenchmarkCommand {
-    @Mixin
-    private ClusterBenchOptions options = new ClusterBenchOptions(2_000, 5, Topology.ONE);
+final class FixBenchCommand extends LoadCommand {
 
     @Option(
             names = "--sessions",
@@ -29,20 +24,15 @@ final class FixBenchCommand extends BenchmarkCommand {
             description = "Sessions that trade at once; default: ${DEFAULT-VALUE}.")
     private int sessions = 500;
 
-    @Option(names = "--seconds", paramLabel = "N", description = "Length of a round; default: ${DEFAULT-VALUE}.")
-    private int seconds = 3;
-
-    @Option(
-            names = "--warm-up",
-            paramLabel = "N",
-            description = "Seconds of full load for each acceptor, before the rounds; default: ${DEFAULT-VALUE}.")
-    private int warmUp = 40;
-
     @Option(
             names = "--port",
             paramLabel = "PORT",
             description = "Of the gateway, on loopback; the acceptor takes the next. Default: any free ones.")
     private int port;
+
+    FixBenchCommand() {
+        super(Topology.ONE, 2_000, 5, 3, 40);
+    }
 
     @Override
     Benchmark benchmark() {
@@ -50,14 +40,6 @@ final class FixBenchCommand extends BenchmarkCommand {
                 sessions >= 1 && sessions <= FixBenchmark.MOST_SESSIONS,
                 "--sessions must be 1 to " + FixBenchmark.MOST_SESSIONS + " but was " + sessions);
         check(port >= 0 && port < 65_535, "--port must be 0 to 65534 but was " + port);
-        checkPositive("--seconds", seconds);
-        checkPositive("--warm-up", warmUp);
-        return new FixBenchmark(
-                options.terms(Topology.ONE, Topology.THREE, Topology.FIVE),
-                sessions,
-                Duration.ofSeconds(warmUp),
-                Duration.ofSeconds(seconds),
-                port,
-                commands().mainClass());
+        return new FixBenchmark(terms(), sessions, port);
     }
 }

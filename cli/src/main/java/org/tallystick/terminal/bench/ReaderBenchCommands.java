@@ -1,7 +1,6 @@
 package org.tallystick.terminal.bench;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.tallystick.perf.cluster.AgeBenchmark;
 import org.tallystick.perf.cluster.Baseline;
@@ -63,18 +62,7 @@ final class ReaderBenchCommands {
                 "the same rounds."
             },
             footer = "  tally bench feed --rate 2000 --out target/feed")
-    static final class Feed extends BenchmarkCommand {
-        @Mixin
-        private ClusterBenchOptions options = new ClusterBenchOptions(2_000, 5, Topology.ONE);
-
-        @Option(names = "--seconds", paramLabel = "N", description = "Length of a round; default: ${DEFAULT-VALUE}.")
-        private int seconds = 5;
-
-        @Option(
-                names = "--warm-up",
-                paramLabel = "N",
-                description = "Seconds before the rounds; default: ${DEFAULT-VALUE}.")
-        private int warmUp = 30;
+    static final class Feed extends LoadCommand {
 
         @Option(
                 names = "--against",
@@ -82,16 +70,14 @@ final class ReaderBenchCommands {
                 description = "Another built checkout, which first runs this benchmark itself; default: none.")
         private Path checkout;
 
+        Feed() {
+            super(Topology.ONE, 2_000, 5, 5, 30);
+        }
+
         @Override
         Benchmark benchmark() {
-            checkPositive("--seconds", seconds);
-            checkPositive("--warm-up", warmUp);
             return new FeedBenchmark(
-                    options.terms(Topology.ONE, Topology.THREE, Topology.FIVE),
-                    Duration.ofSeconds(warmUp),
-                    Duration.ofSeconds(seconds),
-                    commands().mainClass(),
-                    checkout == null ? null : checked("--against: ", () -> Baseline.in(checkout)));
+                    terms(), checkout == null ? null : checked("--against: ", () -> Baseline.in(checkout)));
         }
     }
 }

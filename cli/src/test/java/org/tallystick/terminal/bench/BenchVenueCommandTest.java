@@ -13,14 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tallystick.base.JvmFlags;
 import org.tallystick.perf.rig.BenchRun;
+import org.tallystick.perf.rig.ChildProcess;
 import org.tallystick.perf.rig.ThisMachine;
-import org.tallystick.perf.web.TallyProcess;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.shell.Typed;
@@ -100,7 +102,12 @@ final class BenchVenueCommandTest {
     /** Stands in for {@code scripts/tally}, whose jar is packed only after the tests. */
     private Path launcher() throws IOException {
         List<String> flags = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
-        String java = TallyProcess.of(Tally.class.getName(), flags, List.of(), dir.resolve("unused")).command().stream()
+        String java = ChildProcess.java(
+                        Stream.concat(JvmFlags.REQUIRED.stream(), flags.stream())
+                                .toList(),
+                        Tally.class.getName(),
+                        List.of())
+                .stream()
                 .collect(Collectors.joining("' '", "'", "'"));
         Path script = Files.writeString(dir.resolve("tally"), "#!/bin/sh\nexec " + java + " \"$@\"\n");
         return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));

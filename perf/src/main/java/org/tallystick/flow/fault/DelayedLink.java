@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.tallystick.flow.fault.SystemProgram.RefusedException;
 import org.tallystick.node.local.Waiting;
+import org.tallystick.perf.rig.ChildProcess;
 
 /**
  * Two interfaces in a network namespace, joined by a cable that delays each packet. The kernel's netem does that where
@@ -21,7 +22,7 @@ final class DelayedLink implements AutoCloseable {
 
     private final List<String> launcher;
     private final List<String> ends;
-    private Process wirefilter;
+    private ChildProcess wirefilter;
 
     private DelayedLink(List<String> launcher, String name) {
         this.launcher = launcher;
@@ -70,12 +71,13 @@ final class DelayedLink implements AutoCloseable {
                 Files.writeString(directory.resolve(end), "tap://" + end + "\n");
             }
             Path log = directory.resolve("log");
-            wirefilter = new ProcessBuilder(command("wirefilter -d " + oneWayMs + " -v " + String.join(":", ends)))
-                    .directory(directory.toFile())
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(log.toFile())
-                    .start();
-            if (!Waiting.until(TIMEOUT, () -> !wirefilter.isAlive() || enlargeQueues()) || !wirefilter.isAlive()) {
+            wirefilter = new ChildProcess(
+                    new ProcessBuilder(command("wirefilter -d " + oneWayMs + " -v " + String.join(":", ends)))
+                            .directory(directory.toFile())
+                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                            .redirectError(log.toFile()));
+            if (!Waiting.until(TIMEOUT, () -> !wirefilter.process().isAlive() || enlargeQueues())
+                    || !wirefilter.process().isAlive()) {
                 close();
                 throw new RefusedException(
                         "this kernel has no netem, and wirefilter (Debian's vde-wirefilter) does not start: "
@@ -111,7 +113,7 @@ final class DelayedLink implements AutoCloseable {
         if (wirefilter == null) {
             SystemProgram.run(command("ip link del " + ends.get(0)));
         } else {
-            wirefilter.destroyForcibly().onExit().join();
+            wirefilter.kill();
         }
     }
 }

@@ -8,14 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.node.local.DiskUse;
 import org.tallystick.node.local.LocalCluster;
+import org.tallystick.perf.rig.ChildProcess;
 import org.tallystick.perf.web.GatewayProcess;
-import org.tallystick.perf.web.TallyProcess;
 
 /**
  * The part of a soak that backs up and purges. It runs the commands that an operator would, watches the nodes' disks, and at the
@@ -32,7 +31,7 @@ final class SoakRetention implements AutoCloseable {
     private final Path folder;
     private final Path backup;
     private final ClusterSoak.Purging terms;
-    private final Process follower;
+    private final ChildProcess follower;
     private final List<Long> greatestDisks = new CopyOnWriteArrayList<>();
 
     SoakRetention(LocalCluster cluster, Path folder, ClusterSoak.Purging terms) throws IOException {
@@ -63,7 +62,7 @@ final class SoakRetention implements AutoCloseable {
     /** Returns a line for each thing that it has seen; what is wrong goes to the doubts. */
     List<String> check(Consumer<String> doubts) throws IOException {
         List<String> seen = new ArrayList<>();
-        if (!follower.isAlive()) {
+        if (!follower.process().isAlive()) {
             doubts.accept("the backup has ended: see " + log("backup", "create", "--follow"));
         }
         close();
@@ -123,32 +122,20 @@ final class SoakRetention implements AutoCloseable {
                 words[0] + "-" + words[1] + (List.of(words).contains("--follow") ? "-follow.log" : ".log"));
     }
 
-    private Process start(String... words) throws IOException {
-        return TallyProcess.of(terms.mainClass(), List.of("-XX:+UseSerialGC"), List.of(words), log(words))
-                .start();
+    private ChildProcess start(String... words) throws IOException {
+        return ChildProcess.start(terms.mainClass(), List.of("-XX:+UseSerialGC"), List.of(words), log(words));
     }
 
     /** Returns what a command has printed. */
     private List<String> run(String... words) throws IOException {
-        Process process = start(words);
-        if (ended(process).exitValue() != 0) {
-            throw new IOException("tally " + words[0] + " " + words[1] + " failed: see " + log(words));
-        }
-        return Files.readAllLines(log(words));
-    }
-
-    private static Process ended(Process process) {
-        return process.onExit()
-                .completeOnTimeout(process, TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                .join()
-                .destroyForcibly()
-                .onExit()
-                .join();
+        return start(words)
+                .finish("tally " + words[0] + " " + words[1], TIMEOUT)
+                .lines()
+                .toList();
     }
 
     @Override
     public void close() {
-        follower.destroy();
-        ended(follower);
+        follower.close();
     }
 }

@@ -1,9 +1,9 @@
 package org.tallystick.flow.fault;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import org.tallystick.perf.rig.ChildProcess;
 
 /** Runs programs that change the machine: {@code ip}, {@code nft}, {@code tc}, {@code mount}. */
 final class SystemProgram {
@@ -15,28 +15,17 @@ final class SystemProgram {
 
     /** Runs a program to its end; a {@link RefusedException} has the first line of its output if it fails. */
     static void run(List<String> command) {
-        Process process;
+        ChildProcess child;
         try {
-            process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            child = new ChildProcess(new ProcessBuilder(command).redirectErrorStream(true));
         } catch (IOException e) {
             throw new RefusedException(command.get(0) + " cannot be run: is it installed?", e);
         }
         try {
-            process.getOutputStream().close();
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            if (!process.waitFor(60, TimeUnit.SECONDS) || process.exitValue() != 0) {
-                throw new RefusedException(
-                        "'" + String.join(" ", command) + "' says: "
-                                + said.lines().findFirst().orElse(""),
-                        null);
-            }
+            child.process().getOutputStream().close();
+            child.finish("'" + String.join(" ", command) + "'", Duration.ofSeconds(60));
         } catch (IOException e) {
-            throw new RefusedException(command.get(0) + ": its output cannot be read", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new RefusedException("interrupted while " + command.get(0) + " runs", e);
-        } finally {
-            process.destroyForcibly();
+            throw new RefusedException(e.getMessage().lines().findFirst().orElse(""), e);
         }
     }
 

@@ -28,7 +28,7 @@ import org.tallystick.node.local.LocalClusterException;
 import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.Waiting;
 import org.tallystick.node.storage.RecordsComparison;
-import org.tallystick.perf.web.TallyProcess;
+import org.tallystick.perf.rig.ChildProcess;
 
 /** Starts a cluster with an old build, and upgrades first the build and then the rules while a client trades. */
 public final class UpgradeTrial {
@@ -198,11 +198,8 @@ public final class UpgradeTrial {
         List<String> words =
                 List.of("cluster", "upgrade", "--dir", cluster.folder().toString(), "--timeout", "30");
         try {
-            Process process =
-                    TallyProcess.of(terms.mainClass, List.of(), words, log).start();
-            if (process.onExit().join().exitValue() != 0) {
-                throw new IllegalStateException("'tally cluster upgrade' failed: see " + log);
-            }
+            ChildProcess.start(terms.mainClass, List.of(), words, log)
+                    .finish("'tally cluster upgrade'", TIMEOUT.multipliedBy(2));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -25,9 +25,10 @@ import org.tallystick.perf.mix.Mix;
 import org.tallystick.perf.mix.MixChoice;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Benchmark;
+import org.tallystick.perf.rig.ChildProcess;
 import org.tallystick.perf.rig.SteadyLoad;
+import org.tallystick.perf.rig.Turns;
 import org.tallystick.perf.web.GatewayProcess;
-import org.tallystick.perf.web.TallyProcess;
 
 /** What readers cost at two ages of one exchange, whose live book has the same size at both. */
 public record AgeBenchmark(ClusterTerms terms, long young, long old, String mainClass) implements Benchmark {
@@ -70,13 +71,10 @@ public record AgeBenchmark(ClusterTerms terms, long young, long old, String main
                 age.measure(age.symbol(exchange, feed), listener);
                 ages.add(age.figures);
             }
-            ages.get(1).forEach((name, readings) -> {
-                for (int i = 0; i < readings.readings().size(); i++) {
-                    notes.cost("old to young: " + name, "ratio")
-                            .add(readings.readings().get(i)
-                                    / ages.get(0).get(name).readings().get(i));
-                }
-            });
+            ages.get(1)
+                    .forEach((name, ofOld) -> Turns.ratios(
+                                    ofOld.readings(), ages.get(0).get(name).readings())
+                            .forEach(notes.cost("old to young: " + name, "ratio")::add));
         }
     }
 
@@ -147,17 +145,11 @@ public record AgeBenchmark(ClusterTerms terms, long young, long old, String main
         private void terminal(String name, String... words) throws IOException {
             List<String> arguments = new ArrayList<>(List.of(words));
             arguments.addAll(List.of("--cluster=" + cluster.folder(), "--as=" + MarketClient.PARTICIPANT));
-            Path log = folder.resolve("terminal.log");
             long beforeMs = childrenMs();
-            Process process =
-                    TallyProcess.of(mainClass, TERMINAL_FLAGS, arguments, log).start();
-            try {
-                await(name + " has ended", () -> !process.isAlive());
-            } finally {
-                process.destroyForcibly();
-            }
-            if (process.exitValue() != 0) {
-                throw new IOException(name + " failed: " + Files.readString(log));
+            try (ChildProcess child =
+                    ChildProcess.start(mainClass, TERMINAL_FLAGS, arguments, folder.resolve("terminal.log"))) {
+                await(name + " has ended", () -> !child.process().isAlive());
+                child.finish(name, Duration.ZERO);
             }
             note(name, "ms", childrenMs() - beforeMs);
         }

@@ -33,6 +33,7 @@ import org.tallystick.perf.rig.Peer;
 import org.tallystick.perf.rig.Round;
 import org.tallystick.perf.rig.RoundResult;
 import org.tallystick.perf.rig.ThisMachine;
+import org.tallystick.perf.rig.Turns;
 
 /** Lets an exchange and echoes take turns, round by round, each alone on the machine in its turn. */
 final class Contest implements AutoCloseable {
@@ -75,12 +76,6 @@ final class Contest implements AutoCloseable {
     private final Map<String, Double> allocatedASecond = new HashMap<>();
     private boolean isLoadGreat;
     private boolean hasSnapshots;
-
-    /** What is done in a turn. */
-    @FunctionalInterface
-    interface Turn {
-        void take(Entrant entrant, int round) throws IOException;
-    }
 
     Contest(RigTerms terms, Path folder, BenchNotes notes, Benchmark.Listener listener) throws IOException {
         this.terms = terms;
@@ -235,7 +230,7 @@ final class Contest implements AutoCloseable {
     }
 
     /** Gives a participant a turn before the rounds, as round 0. */
-    void tryOut(Entrant entrant, Turn turn) throws IOException {
+    void tryOut(Entrant entrant, Turns.Turn<Entrant> turn) throws IOException {
         take(entrant, 0, turn, false);
     }
 
@@ -249,20 +244,21 @@ final class Contest implements AutoCloseable {
     }
 
     /** Lets all take turns, in rounds from 1 on; who begins changes from round to round. */
-    void turns(Turn turn) throws IOException {
-        List<Entrant> order = entrants();
-        for (int round = 1; round <= terms.rounds(); round++) {
-            for (int i = 0; i < order.size(); i++) {
-                listener.onProgress(
-                        "taking turns", "turns", (round - 1L) * order.size() + i, (long) terms.rounds() * order.size());
-                take(order.get(i), round, turn, i == order.size() - 1 && round < terms.rounds());
-            }
-            order = new ArrayList<>(order);
-            Collections.reverse(order);
-        }
+    void turns(Turns.Turn<Entrant> turn) throws IOException {
+        Turns.take(
+                "taking turns",
+                entrants(),
+                terms.rounds(),
+                listener,
+                (entrant, round) -> take(
+                        entrant,
+                        round,
+                        turn,
+                        round < terms.rounds()
+                                && Turns.order(entrants, round + 1).get(0) == entrant));
     }
 
-    private void take(Entrant entrant, int round, Turn turn, boolean hasNextTurn) throws IOException {
+    private void take(Entrant entrant, int round, Turns.Turn<Entrant> turn, boolean hasNextTurn) throws IOException {
         entrant.enter(terms.sessions());
         try {
             Set<Integer> leaders = hasLed.computeIfAbsent(entrant.name, name -> new HashSet<>());

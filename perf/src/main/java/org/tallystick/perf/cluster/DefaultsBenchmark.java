@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +19,7 @@ import org.tallystick.perf.rig.Benchmark;
 import org.tallystick.perf.rig.LoadDriver;
 import org.tallystick.perf.rig.Round;
 import org.tallystick.perf.rig.RoundResult;
+import org.tallystick.perf.rig.ThisMachine;
 
 /**
  * The throughput of three nodes with default settings and a feed process, while eight participants trade with each
@@ -89,19 +89,13 @@ public record DefaultsBenchmark(int rounds, Duration warmUp, Duration steady, bo
 
     private static Map<String, Long> processorNsByRole(ClusterDeployment nodes, int leader) {
         List<Long> processes = new ArrayList<>(nodes.processes());
-        processes.add(ProcessHandle.current().pid());
         Collections.swap(processes, 0, leader);
-        try {
-            Iterator<Long> timesNs = NodeReadings.processorNs(processes).iterator();
-            Map<String, Long> byRole = new LinkedHashMap<>();
-            byRole.put("leader", timesNs.next());
-            byRole.put("each follower", (timesNs.next() + timesNs.next()) / 2);
-            byRole.put("feed process", timesNs.next());
-            byRole.put("client", timesNs.next());
-            return byRole;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Map<String, Long> byRole = new LinkedHashMap<>();
+        byRole.put("leader", ThisMachine.processorNs(processes.get(0)));
+        byRole.put("each follower", ThisMachine.processorNs(processes.subList(1, 3)) / 2);
+        byRole.put("feed process", ThisMachine.processorNs(processes.get(3)));
+        byRole.put("client", ThisMachine.ownProcessorNs());
+        return byRole;
     }
 
     private RigTerms terms() {

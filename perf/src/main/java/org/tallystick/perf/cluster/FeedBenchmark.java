@@ -2,8 +2,6 @@ package org.tallystick.perf.cluster;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,37 +12,35 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.base.JvmFlags;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.MarketListener;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.embedded.RemoteExchange;
-import org.tallystick.flow.run.ClusterAccess;
-import org.tallystick.flow.run.MarketClient;
-import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.common.Worker;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.perf.mix.ExpiringOrders;
+import org.tallystick.perf.mix.Mix;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
+import org.tallystick.perf.rig.ChildProcess;
 import org.tallystick.perf.rig.LoadDriver;
 import org.tallystick.perf.rig.Round;
 import org.tallystick.perf.rig.RoundResult;
 import org.tallystick.perf.rig.WallClock;
 import org.tallystick.perf.web.Audience;
 import org.tallystick.perf.web.GatewayProcess;
-import org.tallystick.perf.web.TallyProcess;
 
 /**
  * How long after its entry in the leader's log a trade reaches its trader, a reader of the public feed, and a WebSocket.
  *
  * @param baseline null for none
  */
-public record FeedBenchmark(ClusterTerms terms, Duration warmUp, Duration steady, String mainClass, Baseline baseline)
-        implements Benchmark {
+public record FeedBenchmark(LoadTerms terms, Baseline baseline) implements Benchmark {
     private static final String OWN_REPORT = "to the order's own report";
-    private static final Duration GRACE = Duration.ofSeconds(30);
+
     private static final List<String> FEED_FLAGS = List.of("-Xmx512m", "-XX:+UseSerialGC");
 
     @Override
@@ -69,19 +65,16 @@ public record FeedBenchmark(ClusterTerms terms, Duration warmUp, Duration steady
     /** Much of a report's time is spent in the client, so the other build runs the whole benchmark by itself. */
     private BenchRun.Value runBaseline(Path folder) throws IOException {
         Path out = folder.resolve("baseline");
-        Path log = folder.resolve("baseline.log");
-        List<String> flags = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        List<String> command = new ArrayList<>(List.of(ChildProcess.JAVA));
+        command.addAll(JvmFlags.REQUIRED);
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(flag -> flag.matches("--add-opens.*|-Xm.*|-XX:(\\+Use.*GC|FreqInlineSize.*)"))
-                .toList();
-        Process process =
-                TallyProcess.ofJar(baseline.jar(), flags, arguments(out), log).start();
-        Thread hook = new Thread(process::destroy, "end of the baseline");
-        Runtime.getRuntime().addShutdownHook(hook);
-        int exitCode = process.onExit().join().exitValue();
-        Runtime.getRuntime().removeShutdownHook(hook);
-        if (exitCode != 0) {
-            throw new IOException("the baseline's 'bench feed' failed: " + Files.readString(log));
-        }
+                .forEach(command::add);
+        command.addAll(List.of("-jar", baseline.jar().toString()));
+        command.addAll(arguments(out));
+        ChildProcess.start(command, folder.resolve("baseline.log"))
+                .endWithParent()
+                .finish("the baseline's 'bench feed'", Duration.ofDays(1));
         return BenchRun.read(out).values().stream()
                 .filter(value -> value.name().equals(OWN_REPORT + ", p50"))
                 .findFirst()
@@ -93,65 +86,46 @@ public record FeedBenchmark(ClusterTerms terms, Duration warmUp, Duration steady
                 "bench",
                 "feed",
                 "--out=" + out,
-                "--nodes=" + terms.topology(),
-                "--durability=" + terms.durability().name().toLowerCase(Locale.ROOT),
-                "--rate=" + terms.ratePerSecond(),
-                "--rounds=" + terms.rounds(),
-                "--seconds=" + steady.toSeconds(),
-                "--warm-up=" + warmUp.toSeconds()));
-        if (!terms.heartbeatTimeout().isEmpty()) {
-            arguments.add("--heartbeat=" + terms.heartbeatTimeout());
+                "--nodes=" + terms.cluster().topology(),
+                "--durability=" + terms.cluster().durability().name().toLowerCase(Locale.ROOT),
+                "--rate=" + terms.cluster().ratePerSecond(),
+                "--rounds=" + terms.cluster().rounds(),
+                "--seconds=" + terms.steady().toSeconds(),
+                "--warm-up=" + terms.warmUp().toSeconds()));
+        if (!terms.cluster().heartbeatTimeout().isEmpty()) {
+            arguments.add("--heartbeat=" + terms.cluster().heartbeatTimeout());
         }
         return arguments;
     }
 
     private void runOwn(Path folder, BenchNotes notes, Listener listener) throws IOException {
-        Path data = folder.resolve("gateway");
-        String token = new TokenStore(data).create(MarketClient.PARTICIPANT, List.of("view"), "benchmark");
-        // Five processes that spin would take the cores from each other.
-        try (LocalCluster cluster = LocalCluster.start(
-                        terms.config(folder.resolve("cluster")).build());
-                ExpiringOrders mix = new ExpiringOrders();
-                ExchangeClient trader = ExchangeClient.open(ClusterAccess.quiet(cluster), mix)) {
-            terms.describe(notes, cluster);
+        Mix mix = new ExpiringOrders();
+        try (Testbed bed = new Testbed(terms.cluster(), folder, mix, 1, notes)) {
             notes.remark(mix.describe());
             notes.remark(
                     "times begin with the order's time in the leader's log, so they include its commit; all readers sleep when idle");
-            trader.begin(null, 0);
             listener.onProgress("starting the feed and the gateway", "", 0, 0);
-            Process feed = TallyProcess.of(
-                            mainClass,
-                            FEED_FLAGS,
-                            List.of("feed", "--cluster=" + cluster.folder(), "--folder=" + folder.resolve("feed")),
-                            folder.resolve("feed.log"))
-                    .start();
-            Thread hook = new Thread(feed::destroy, "end of the feed");
-            Runtime.getRuntime().addShutdownHook(hook);
-            try (GatewayProcess gateway = new GatewayProcess(mainClass, cluster.folder(), data);
-                    Audience socket = new Audience(
-                            new InetSocketAddress(
-                                    gateway.address().getHost(),
-                                    gateway.address().getPort()),
-                            token,
-                            1);
-                    FeedReader reader = new FeedReader(cluster)) {
-                measure(trader, socket, reader, notes, listener);
-                notes.doubt(reader.losses.get() == 0 ? List.of() : List.of("the reader of the feed lost its place"));
-            } finally {
-                feed.destroyForcibly().onExit().join();
-                Runtime.getRuntime().removeShutdownHook(hook);
-            }
+            String token = bed.token("view");
+            List<String> feed =
+                    List.of("feed", "--cluster=" + bed.cluster.folder(), "--folder=" + folder.resolve("feed"));
+            bed.own(ChildProcess.start(terms.mainClass(), FEED_FLAGS, feed, folder.resolve("feed.log"))
+                    .endWithParent());
+            GatewayProcess gateway = bed.own(new GatewayProcess(terms.mainClass(), bed.cluster.folder(), bed.data));
+            Audience socket = bed.own(new Audience(gateway.socketAddress(), token, 1));
+            FeedReader reader = bed.own(new FeedReader(bed.cluster));
+            measure(bed.direct, socket, reader, notes, listener);
+            notes.doubt(reader.losses.get() == 0 ? List.of() : List.of("the reader of the feed lost its place"));
         }
     }
 
     private void measure(ExchangeClient trader, Audience socket, FeedReader reader, BenchNotes notes, Listener listener)
             throws IOException {
         listener.onProgress("warming up", "", 0, 0);
-        Round round = new Round(terms.ratePerSecond(), Duration.ZERO, steady, GRACE, 1);
-        LoadDriver.atRate(trader, trader.idle, round.lasting(Duration.ZERO, warmUp));
+        Round round = terms.round().lasting(Duration.ZERO, terms.steady());
+        LoadDriver.atRate(trader, trader.idle, round.lasting(Duration.ZERO, terms.warmUp()));
         reader.losses.set(0);
-        for (int i = 1; i <= terms.rounds(); i++) {
-            listener.onProgress("trading", "rounds", i - 1L, terms.rounds());
+        for (int i = 1; i <= terms.cluster().rounds(); i++) {
+            listener.onProgress("trading", "rounds", i - 1L, terms.cluster().rounds());
             socket.takeTradeAges();
             reader.ages.reset();
             RoundResult result = LoadDriver.atRate(trader, trader.idle, round);

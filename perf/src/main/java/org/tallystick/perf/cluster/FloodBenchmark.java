@@ -25,6 +25,7 @@ import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Benchmark;
 import org.tallystick.perf.rig.RoundResult;
 import org.tallystick.perf.rig.SteadyLoad;
+import org.tallystick.perf.rig.Turns;
 
 /**
  * Round trips of a quiet trader: alone, while another participant floods, and while that one floods under a limit.
@@ -32,8 +33,11 @@ import org.tallystick.perf.rig.SteadyLoad;
  * @param floodRate orders a second that the flooder tries to send
  * @param limit     its {@code MESSAGE_RATE} in the rounds with a limit
  */
-public record FloodBenchmark(ClusterTerms terms, long roundNs, long warmUpNs, long floodRate, long limit)
-        implements Benchmark {
+public record FloodBenchmark(LoadTerms load, long floodRate, long limit) implements Benchmark {
+    private ClusterTerms terms() {
+        return load.cluster();
+    }
+
     private enum Turn {
         ALONE("alone"),
         FLOOD("flood"),
@@ -49,13 +53,13 @@ public record FloodBenchmark(ClusterTerms terms, long roundNs, long warmUpNs, lo
     @Override
     public void run(Path folder, BenchNotes notes, Listener listener) throws IOException {
         try (LocalCluster cluster = LocalCluster.start(
-                        terms.config(folder.resolve("cluster")).build());
+                        terms().config(folder.resolve("cluster")).build());
                 ClientDriver driver = ClientDriver.launch(Threading.AUTO);
                 ExchangeClient quiet = new ExchangeClient(
                         ClusterDeployment.access(cluster, driver),
                         new Market(new TradedBook(0, Side.BUY, Side.SELL), 1),
                         1)) {
-            terms.describe(notes, cluster);
+            terms().describe(notes, cluster);
             notes.remark(
                     "another participant tries to send %,d orders a second: not at all (alone), with the nodes' defaults"
                             + " (flood), and with a MESSAGE_RATE of %,d (limited flood)",
@@ -97,17 +101,18 @@ public record FloodBenchmark(ClusterTerms terms, long roundNs, long warmUpNs, lo
         void measure(Listener listener) throws IOException {
             warmUp();
             Turn[] turns = Turn.values();
-            for (int round = 1; round <= plan.terms.rounds(); round++) {
-                listener.onProgress("trading", "rounds", round - 1L, plan.terms.rounds());
+            for (int round = 1; round <= plan.terms().rounds(); round++) {
+                listener.onProgress(
+                        "trading", "rounds", round - 1L, plan.terms().rounds());
                 long[] logBytes = new long[turns.length];
-                for (int i = 0; i < turns.length; i++) {
-                    // The first place goes round, so that no series always follows the same one.
-                    Turn turn = turns[(round - 1 + i) % turns.length];
+                for (Turn turn : Turns.order(List.of(turns), round)) {
                     logBytes[turn.ordinal()] = measure(turn, round);
                 }
                 for (Turn turn : List.of(Turn.FLOOD, Turn.LIMITED)) {
                     notes.figure(turn.series + ": log added in a second", "bytes")
-                            .add(perSecond(logBytes[turn.ordinal()] - logBytes[Turn.ALONE.ordinal()], plan.roundNs));
+                            .add(perSecond(
+                                    logBytes[turn.ordinal()] - logBytes[Turn.ALONE.ordinal()],
+                                    plan.load.steady().toNanos()));
                 }
                 notes.sample();
             }
@@ -115,7 +120,7 @@ public record FloodBenchmark(ClusterTerms terms, long roundNs, long warmUpNs, lo
 
         /** Also shows what the flooder can do where nobody else trades. */
         private void warmUp() throws IOException {
-            long quarterNs = plan.warmUpNs / 4;
+            long quarterNs = plan.load.warmUp().toNanos() / 4;
             flooder.start(plan.floodRate);
             rest(quarterNs);
             long answered = flooder.answered();
@@ -144,12 +149,17 @@ public record FloodBenchmark(ClusterTerms terms, long roundNs, long warmUpNs, lo
             if (turn != Turn.ALONE) {
                 flooder.start(plan.floodRate);
             }
-            Histogram times = trade(plan.roundNs);
+            Histogram times = trade(plan.load.steady().toNanos());
             long passed = flooder.answered() - answered;
             long logBytes = commitPosition() - position;
-            notes.round(turn.series, round, RoundResult.ofTimes(plan.terms.ratePerSecond(), plan.roundNs, times));
+            notes.round(
+                    turn.series,
+                    round,
+                    RoundResult.ofTimes(
+                            plan.terms().ratePerSecond(), plan.load.steady().toNanos(), times));
             if (turn != Turn.ALONE) {
-                notes.figure(turn.series + ": flooder's orders answered", "1/s").add(perSecond(passed, plan.roundNs));
+                notes.figure(turn.series + ": flooder's orders answered", "1/s")
+                        .add(perSecond(passed, plan.load.steady().toNanos()));
                 notes.figure(turn.series + ": wait of the flooder's mass cancel", "ms")
                         .add(stopFlood() / 1e6);
             }
@@ -169,7 +179,7 @@ public record FloodBenchmark(ClusterTerms terms, long roundNs, long warmUpNs, lo
         }
 
         private Histogram trade(long durationNs) {
-            return SteadyLoad.round(quiet, quiet.idle, plan.terms.ratePerSecond(), durationNs, doubts);
+            return SteadyLoad.round(quiet, quiet.idle, plan.terms().ratePerSecond(), durationNs, doubts);
         }
 
         /** Returns how long it took until the flooder's mass cancel got its response. */

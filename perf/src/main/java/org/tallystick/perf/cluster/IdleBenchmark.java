@@ -10,6 +10,8 @@ import org.tallystick.node.Threading;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
+import org.tallystick.perf.rig.ThisMachine;
+import org.tallystick.perf.rig.Turns;
 
 /** Processor time of nodes that have nothing to do, while a client is connected and sends nothing. */
 public record IdleBenchmark(RigTerms terms) implements Benchmark {
@@ -42,23 +44,23 @@ public record IdleBenchmark(RigTerms terms) implements Benchmark {
     }
 
     private static void noteRatio(BenchNotes notes, String other) {
-        List<Double> ours = means(notes, BenchRun.EXCHANGE).readings();
-        List<Double> theirs = means(notes, other).readings();
-        for (int i = 0; i < ours.size(); i++) {
-            notes.cost(BenchRun.PROCESSOR_TIME + " of " + BenchRun.EXCHANGE + " to " + other, "ratio")
-                    .add(ours.get(i) / theirs.get(i));
-        }
+        Turns.ratios(
+                        means(notes, BenchRun.EXCHANGE).readings(),
+                        means(notes, other).readings())
+                .forEach(
+                        notes.cost(BenchRun.PROCESSOR_TIME + " of " + BenchRun.EXCHANGE + " to " + other, "ratio")
+                                ::add);
     }
 
     /** The shares of a core that the nodes take. */
-    private DoubleSummaryStatistics measure(Entrant entrant, long settleNs) throws IOException {
+    private DoubleSummaryStatistics measure(Entrant entrant, long settleNs) {
         entrant.peer().begin(null, 1);
         poll(entrant, settleNs);
         List<Long> processes = entrant.deployment.processes();
-        List<Long> before = NodeReadings.processorNs(processes);
+        List<Long> before = processes.stream().map(ThisMachine::processorNs).toList();
         long beganNs = System.nanoTime();
         poll(entrant, terms.steady().toNanos());
-        List<Long> after = NodeReadings.processorNs(processes);
+        List<Long> after = processes.stream().map(ThisMachine::processorNs).toList();
         long tookNs = System.nanoTime() - beganNs;
         DoubleSummaryStatistics shares = new DoubleSummaryStatistics();
         for (int i = 0; i < before.size(); i++) {

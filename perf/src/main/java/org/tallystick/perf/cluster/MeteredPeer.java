@@ -1,10 +1,8 @@
 package org.tallystick.perf.cluster;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.perf.rig.Peer;
+import org.tallystick.perf.rig.ThisMachine;
 
 /** The client of one round, which counts its messages and reads the CPU time of nodes and client. */
 public final class MeteredPeer implements Peer {
@@ -16,8 +14,7 @@ public final class MeteredPeer implements Peer {
 
     public MeteredPeer(Peer peer, List<Long> nodes) {
         this.peer = peer;
-        processes = new ArrayList<>(nodes);
-        processes.add(ProcessHandle.current().pid());
+        processes = nodes;
         // The first reading loads classes, which would delay messages within the round.
         processorAtBeginNs = processorNs();
     }
@@ -60,13 +57,7 @@ public final class MeteredPeer implements Peer {
     }
 
     private long processorNs() {
-        try {
-            return NodeReadings.processorNs(processes).stream()
-                    .mapToLong(Long::longValue)
-                    .sum();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ThisMachine.processorNs(processes) + ThisMachine.ownProcessorNs();
     }
 
     @Override

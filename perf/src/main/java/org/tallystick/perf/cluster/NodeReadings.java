@@ -3,7 +3,6 @@ package org.tallystick.perf.cluster;
 import io.aeron.AeronCounters;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -85,22 +84,6 @@ final class NodeReadings {
                 .mapToLong(NodeStatus::term)
                 .max()
                 .orElse(NodeStatus.NONE);
-    }
-
-    /** Processor time that a process has taken. */
-    static Duration processorTime(long pid) throws IOException {
-        return ProcessHandle.of(pid)
-                .flatMap(process -> process.info().totalCpuDuration())
-                .orElseThrow(() -> new IOException("the system does not report on process " + pid));
-    }
-
-    /** Processor time that each of some processes has taken. */
-    static List<Long> processorNs(List<Long> processes) throws IOException {
-        List<Long> timesNs = new ArrayList<>();
-        for (long process : processes) {
-            timesNs.add(processorTime(process).toNanos());
-        }
-        return timesNs;
     }
 
     /** Bytes that the leader's archive has written of the log and the event stream. */

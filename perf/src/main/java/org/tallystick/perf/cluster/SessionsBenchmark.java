@@ -2,13 +2,13 @@ package org.tallystick.perf.cluster;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
 import org.tallystick.perf.rig.LoadDriver;
+import org.tallystick.perf.rig.Turns;
 
 /** Round trips of the same messages from different numbers of sessions; the first number is what others are compared with. */
 public record SessionsBenchmark(RigTerms terms, List<Integer> counts) implements Benchmark {
@@ -27,11 +27,7 @@ public record SessionsBenchmark(RigTerms terms, List<Integer> counts) implements
     }
 
     private void take(Contest contest, Entrant entrant, int round) throws IOException {
-        List<Integer> order = new ArrayList<>(counts);
-        if (round % 2 == 0) {
-            Collections.reverse(order);
-        }
-        for (int count : order) {
+        for (int count : Turns.order(counts, round)) {
             entrant.reconnect(count);
             contest.measure(
                     entrant,

@@ -1,7 +1,6 @@
 package org.tallystick.perf.cluster;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.Benchmark;
+import org.tallystick.perf.rig.ChildProcess;
 
 /**
  * The CPU time of short commands, with their launcher, in turns with a JVM that only prints its version. Then the
@@ -66,15 +66,13 @@ public record StartBenchmark(Path launcher, int rounds) implements Benchmark {
 
     private static double cpuMs(LocalCluster cluster, Path program, String words) throws IOException {
         Path log = cluster.folder().resolveSibling("command.log");
-        ProcessBuilder builder = new ProcessBuilder("bash", "-c", TIMED, log.toString(), program.toString());
+        ProcessBuilder builder = ChildProcess.command(List.of("bash", "-c", TIMED, log.toString(), program.toString()));
         builder.command().addAll(List.of(words.split(" ")));
-        // The user's own key and participant belong to another cluster.
-        builder.environment().keySet().removeIf(name -> name.startsWith("TALLY_"));
         builder.environment().put("TALLY_CLUSTER", cluster.folder().toString());
         builder.environment().put("JAVA_HOME", JDK.toString());
-        Process process = builder.start();
-        String seconds = new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-        if (process.onExit().join().exitValue() != 0) {
+        ChildProcess child = new ChildProcess(builder);
+        String seconds = child.output();
+        if (child.process().onExit().join().exitValue() != 0) {
             throw new IOException(program + " " + words + " failed: " + Files.readString(log));
         }
         // The decimal separator is that of the locale.

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.tallystick.base.InheritedCollector;
+import org.tallystick.perf.rig.ChildProcess;
 
 /** Starts a {@link FloorNode}, which ends with this process at the latest. */
 final class FloorProcess implements AutoCloseable {
@@ -30,31 +30,31 @@ final class FloorProcess implements AutoCloseable {
     /** With so few sockets, a round trip is shorter with {@code poll} than with {@code epoll}. */
     private static final String POLL_PROVIDER = "sun.nio.ch.PollSelectorProvider";
 
-    private final Process process;
+    private final ChildProcess child;
 
     FloorProcess(Path log, boolean isSynced, int followers) throws IOException {
-        List<String> command = new ArrayList<>();
-        if (Files.isExecutable(SETSID)) {
-            command.add(SETSID.toString());
-        }
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(JVM_FLAGS);
+        List<String> flags = new ArrayList<>(JVM_FLAGS);
         if (Class.forName(Selector.class.getModule(), POLL_PROVIDER) != null) {
-            command.add("-Djava.nio.channels.spi.SelectorProvider=" + POLL_PROVIDER);
+            flags.add("-Djava.nio.channels.spi.SelectorProvider=" + POLL_PROVIDER);
         }
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), FloorNode.class.getName()));
-        command.addAll(List.of(log.toString(), Boolean.toString(isSynced), Integer.toString(followers)));
-        process = InheritedCollector.removeFrom(new ProcessBuilder(command)).start();
+        List<String> command = ChildProcess.java(
+                flags,
+                FloorNode.class.getName(),
+                List.of(log.toString(), Boolean.toString(isSynced), Integer.toString(followers)));
+        if (Files.isExecutable(SETSID)) {
+            command.add(0, SETSID.toString());
+        }
+        child = new ChildProcess(ChildProcess.command(command));
     }
 
     long pid() {
-        return process.pid();
+        return child.process().pid();
     }
 
     /** The port of its next link. */
     int nextPort() throws IOException {
         try {
-            return new DataInputStream(process.getInputStream()).readInt();
+            return new DataInputStream(child.process().getInputStream()).readInt();
         } catch (EOFException e) {
             throw new IOException(failure(), e);
         }
@@ -62,23 +62,23 @@ final class FloorProcess implements AutoCloseable {
 
     /** Connects that link. */
     void connect(int port) throws IOException {
-        new DataOutputStream(process.getOutputStream()).writeInt(port);
-        process.getOutputStream().flush();
+        new DataOutputStream(child.process().getOutputStream()).writeInt(port);
+        child.process().getOutputStream().flush();
     }
 
     void awaitReady() throws IOException {
-        if (process.getInputStream().read() < 0) {
+        if (child.process().getInputStream().read() < 0) {
             throw new IOException(failure());
         }
     }
 
     private String failure() throws IOException {
         return "a process of the floor did not start: "
-                + new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+                + new String(child.process().getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     }
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        child.kill();
     }
 }

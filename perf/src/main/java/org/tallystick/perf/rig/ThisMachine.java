@@ -1,17 +1,17 @@
 package org.tallystick.perf.rig;
 
 import com.sun.management.ThreadMXBean;
-import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /** Describes this machine, its JVM and the sources that run on it. */
 public final class ThisMachine {
@@ -64,6 +64,25 @@ public final class ThisMachine {
                     .map(List::of)
                     .orElse(List.of());
         }
+    }
+
+    /** The CPU time that these processes have taken together; unchecked {@link IOException} if one has ended. */
+    public static long processorNs(List<Long> pids) {
+        return pids.stream().mapToLong(ThisMachine::processorNs).sum();
+    }
+
+    /** The same for one process. */
+    public static long processorNs(long pid) {
+        return ProcessHandle.of(pid)
+                .flatMap(process -> process.info().totalCpuDuration())
+                .orElseThrow(() -> new UncheckedIOException(
+                        new IOException("process " + pid + " has ended, or the system does not report its CPU time")))
+                .toNanos();
+    }
+
+    /** The CPU time of this process. */
+    public static long ownProcessorNs() {
+        return processorNs(ProcessHandle.current().pid());
     }
 
     /** The resident set size of a process; 0 if the system does not report it. */
@@ -120,20 +139,15 @@ public final class ThisMachine {
             }
         } catch (IOException e) {
             return new Source(UNKNOWN, false);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
         return new Source(UNKNOWN, false);
     }
 
-    private static String git(Path folder, String... arguments) throws IOException, InterruptedException {
+    private static String git(Path folder, String... arguments) throws IOException {
         ProcessBuilder builder = new ProcessBuilder("git", "-C", folder.toString());
         builder.command().addAll(List.of(arguments));
-        Process git = builder.redirectError(new File("/dev/null")).start();
-        String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (!git.waitFor(10, TimeUnit.SECONDS) || git.exitValue() != 0) {
-            throw new IOException("git " + arguments[0] + " failed");
-        }
-        return output.strip();
+        return new ChildProcess(builder.redirectError(ProcessBuilder.Redirect.DISCARD))
+                .finish("git", Duration.ofSeconds(10))
+                .strip();
     }
 }

@@ -21,6 +21,7 @@ import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalShards;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.perf.cluster.ClusterTerms;
+import org.tallystick.perf.rig.ThisMachine;
 
 /** Two instruments on one shard or on two, and a router that trades them. The router exists only during a round. */
 final class ShardedMarket implements AutoCloseable {
@@ -80,25 +81,24 @@ final class ShardedMarket implements AutoCloseable {
                 Router router = Router.connect(shards.all(), config.timeout(LocalCluster.TIMEOUT), load)) {
             router.await(router::isReady);
             List<Long> nodes = processes();
-            List<Long> client = List.of(ProcessHandle.current().pid());
-            long nodesBeforeNs = processorNs(nodes);
-            long clientBeforeNs = processorNs(client);
+            long nodesBeforeNs = ThisMachine.processorNs(nodes);
+            long clientBeforeNs = ThisMachine.ownProcessorNs();
             long beganNs = System.nanoTime();
             load.run(router);
             return new Cost(
-                    processorNs(nodes) - nodesBeforeNs,
-                    processorNs(client) - clientBeforeNs,
+                    ThisMachine.processorNs(nodes) - nodesBeforeNs,
+                    ThisMachine.ownProcessorNs() - clientBeforeNs,
                     System.nanoTime() - beganNs);
         }
     }
 
     /** The share of a core that all nodes take together while no client is connected. */
-    double idleShare(Duration length) throws IOException {
+    double idleShare(Duration length) {
         List<Long> nodes = processes();
-        long beforeNs = processorNs(nodes);
+        long beforeNs = ThisMachine.processorNs(nodes);
         long beganNs = System.nanoTime();
         LockSupport.parkNanos(length.toNanos());
-        return (double) (processorNs(nodes) - beforeNs) / (System.nanoTime() - beganNs);
+        return (double) (ThisMachine.processorNs(nodes) - beforeNs) / (System.nanoTime() - beganNs);
     }
 
     private List<Long> processes() {
@@ -106,17 +106,6 @@ final class ShardedMarket implements AutoCloseable {
                 .flatMap(cluster -> cluster.glance().nodes().stream())
                 .map(NodeStatus::pid)
                 .toList();
-    }
-
-    private static long processorNs(List<Long> processes) throws IOException {
-        long sumNs = 0;
-        for (long pid : processes) {
-            sumNs += ProcessHandle.of(pid)
-                    .flatMap(process -> process.info().totalCpuDuration())
-                    .orElseThrow(() -> new IOException("a node has ended; its log is in the folder of --out"))
-                    .toNanos();
-        }
-        return sumNs;
     }
 
     @Override

@@ -8,6 +8,7 @@ import org.tallystick.perf.cluster.ClusterTerms;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
+import org.tallystick.perf.rig.Turns;
 
 /**
  * CPU time for an order with one shard and with two. Both exchanges get the same orders at full load, in turns. Nodes
@@ -36,7 +37,7 @@ public record ShardsBenchmark(ClusterTerms terms, int orders, int inFlight, int 
             for (int round = 0; round < all; round++) {
                 listener.onProgress("trading", "rounds", round, all);
                 ShardedMarket.Cost[] costs = new ShardedMarket.Cost[2];
-                for (int turn : List.of(round % 2, 1 - round % 2)) {
+                for (int turn : Turns.order(List.of(0, 1), round + 1)) {
                     costs[turn] = markets.get(turn).trade(orders, inFlight);
                 }
                 notes.sample();

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.tallystick.base.InheritedCollector;
+import org.tallystick.perf.rig.ChildProcess;
 
 /** Runs commands of one build through its {@code tally} script. Their input and output are files in a folder. */
 record Launcher(Path script, Path folder) {
@@ -33,25 +33,23 @@ record Launcher(Path script, Path folder) {
         String command = String.join(" ", words);
         Path out = folder.resolve("out.txt");
         Path err = folder.resolve("err.txt");
-        ProcessBuilder builder = new ProcessBuilder(words)
+        ProcessBuilder builder = ChildProcess.command(words)
                 .redirectInput(
                         Files.writeString(folder.resolve("in.txt"), input).toFile())
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile());
-        // The user's own key and participant belong to another cluster.
-        builder.environment().keySet().removeIf(name -> name.startsWith("TALLY_"));
         long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(TIMEOUT_MINUTES);
-        Process process = InheritedCollector.removeFrom(builder).start();
+        ChildProcess child = new ChildProcess(builder);
         try {
-            while (process.isAlive()) {
+            while (child.process().isAlive()) {
                 if (System.nanoTime() - deadlineNs > 0) {
                     throw new IOException("'" + command + "' did not end within " + TIMEOUT_MINUTES + " minutes");
                 }
                 pause.run();
             }
         } finally {
-            process.destroyForcibly().onExit().join();
+            child.kill();
         }
-        return new Outcome(command, process.exitValue(), Files.readString(out), Files.readString(err));
+        return new Outcome(command, child.process().exitValue(), Files.readString(out), Files.readString(err));
     }
 }

@@ -3,7 +3,6 @@ package org.tallystick.perf.venue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +15,7 @@ import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
 import org.tallystick.perf.rig.ThisMachine;
+import org.tallystick.perf.rig.Turns;
 
 /**
  * Measures a whole venue, in turns with its nodes and feed processes alone, and with the venue of another build. Only one
@@ -60,9 +60,8 @@ public final class VenueBenchmark implements Benchmark {
         try {
             describe(notes);
             VenueFigures figures = new VenueFigures(notes, terms);
-            List<Entrant> order = new ArrayList<>(entrants);
             for (int start = 1; start <= terms.starts(); start++) {
-                for (Entrant entrant : order) {
+                for (Entrant entrant : Turns.order(entrants, start)) {
                     checkNotStopped();
                     listener.onProgress(entrant.name + ": start " + start + " of " + terms.starts(), "", 0, 0);
                     try (RunningVenue venue =
@@ -75,8 +74,6 @@ public final class VenueBenchmark implements Benchmark {
                         take(new VenueTurn(entrant.name, venue, traders, terms, figures, listener), entrant, start);
                     }
                 }
-                // A drift of the machine then favours nobody.
-                Collections.reverse(order);
             }
             figures.finish();
         } finally {

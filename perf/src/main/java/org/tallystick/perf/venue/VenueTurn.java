@@ -8,6 +8,7 @@ import org.tallystick.perf.rig.Benchmark;
 import org.tallystick.perf.rig.LoadDriver;
 import org.tallystick.perf.rig.Round;
 import org.tallystick.perf.rig.RoundResult;
+import org.tallystick.perf.rig.ThisMachine;
 
 /** The measurements on one venue, between its start and its stop. They end early if the venue breaks down. */
 final class VenueTurn {
@@ -109,10 +110,10 @@ final class VenueTurn {
         listener.onProgress(where, "", 0, 0);
         int failovers = traders.failovers;
         try (PartWatch watch = new PartWatch(venue, leadIn.plus(length), terms.catchUp())) {
-            long cpuBeforeNs = ownCpuNs();
+            long cpuBeforeNs = ThisMachine.ownProcessorNs();
             RoundResult result = LoadDriver.atRate(
                     traders, traders, new Round(rate, leadIn, length, Round.GRACE, traders.sessions()));
-            long cpuNs = ownCpuNs() - cpuBeforeNs;
+            long cpuNs = ThisMachine.ownProcessorNs() - cpuBeforeNs;
             traders.end();
             if (customer != null) {
                 customer.close();
@@ -146,13 +147,5 @@ final class VenueTurn {
             traders.pause();
         }
         return traders.rejection() == null ? null : "a command was rejected with " + traders.rejection();
-    }
-
-    private static long ownCpuNs() {
-        return ProcessHandle.current()
-                .info()
-                .totalCpuDuration()
-                .orElse(Duration.ZERO)
-                .toNanos();
     }
 }

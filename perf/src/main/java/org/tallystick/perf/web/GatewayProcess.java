@@ -1,11 +1,10 @@
 package org.tallystick.perf.web;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -13,6 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.node.local.ProcessUse;
+import org.tallystick.perf.rig.ChildProcess;
+import org.tallystick.perf.rig.ThisMachine;
 
 /** {@code tally gateway} or a FIX acceptor as a process with a fixed heap, which ends if that is not enough. */
 public final class GatewayProcess implements AutoCloseable {
@@ -26,9 +27,8 @@ public final class GatewayProcess implements AutoCloseable {
     private static final Pattern ADDRESS = Pattern.compile("(?:http://|tls://|tcp://|FIX 4\\.4 +)([\\d.]+:\\d+)[/\\n]");
     private static final long TIMEOUT_S = 60;
 
-    private final Process process;
-    private final Thread hook;
-    private final Path log;
+    private final ChildProcess child;
+
     private final String scheme;
 
     /** Starts it for the cluster in a folder; the main class is that of {@code tally}. */
@@ -50,10 +50,7 @@ public final class GatewayProcess implements AutoCloseable {
     private GatewayProcess(String scheme, List<String> flags, String mainClass, List<String> arguments, Path log)
             throws IOException {
         this.scheme = scheme;
-        this.log = log;
-        process = TallyProcess.of(mainClass, flags, arguments, log).start();
-        hook = new Thread(process::destroy, "end of the gateway");
-        Runtime.getRuntime().addShutdownHook(hook);
+        child = ChildProcess.start(mainClass, flags, arguments, log).endWithParent();
     }
 
     /** Starts a program that tells its address as {@code tally fix} or {@code tally binary} does. */
@@ -62,20 +59,26 @@ public final class GatewayProcess implements AutoCloseable {
     }
 
     public long pid() {
-        return process.pid();
+        return child.process().pid();
     }
 
     /** Waits until it takes requests. */
     public URI address() throws IOException {
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
-        while (process.isAlive() && System.nanoTime() - deadlineNs < 0) {
-            Matcher said = ADDRESS.matcher(Files.readString(log));
+        while (child.process().isAlive() && System.nanoTime() - deadlineNs < 0) {
+            Matcher said = ADDRESS.matcher(child.output());
             if (said.find()) {
                 return URI.create(scheme + "://" + said.group(1) + "/");
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
         }
-        throw new IOException("the gateway does not run: " + Files.readString(log));
+        throw new IOException("the gateway does not run: " + child.output());
+    }
+
+    /** The same as the address of a socket. */
+    public InetSocketAddress socketAddress() throws IOException {
+        URI address = address();
+        return new InetSocketAddress(address.getHost(), address.getPort());
     }
 
     /** The newest event of the exchange. */
@@ -92,28 +95,23 @@ public final class GatewayProcess implements AutoCloseable {
     /** Its heap, DuckDB, buffers, code and stacks. */
     public long ownBytes() throws IOException {
         address();
-        return ProcessUse.of(process.pid()).ownBytes();
+        return ProcessUse.of(pid()).ownBytes();
     }
 
     public long processorNs() {
-        return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
+        return ThisMachine.processorNs(pid());
     }
 
     /** Whether it has told its address. Throws where it has ended. */
     public boolean isServing() throws IOException {
-        if (!process.isAlive()) {
-            throw new IOException("the gateway does not run: " + Files.readString(log));
+        if (!child.process().isAlive()) {
+            throw new IOException("the gateway does not run: " + child.output());
         }
-        return ADDRESS.matcher(Files.readString(log)).find();
+        return ADDRESS.matcher(child.output()).find();
     }
 
     @Override
     public void close() {
-        process.destroy();
-        process.onExit()
-                .completeOnTimeout(process, TIMEOUT_S, TimeUnit.SECONDS)
-                .join()
-                .destroyForcibly();
-        Runtime.getRuntime().removeShutdownHook(hook);
+        child.close();
     }
 }
