@@ -69,22 +69,13 @@ public record EngineBenchmark(
                 .put("accounts", accounts)
                 .put("bundle", bundleSize)
                 .put("java", Runtime.version().toString());
-        IsolatedBooks books = new IsolatedBooks();
+        Comparisons all = new Comparisons(notes);
         ObjectNode byProfile = details.putObject("profiles");
         for (FlowProfile profile : profiles) {
             listener.onProgress("comparing books", "profiles", byProfile.size(), profiles.size());
-            FlowGenerator flow = new FlowGenerator(profile, Long.MAX_VALUE, seed);
-            long wanted = StreamMaker.resting(profile);
             byProfile.set(
                     profile.label(),
-                    compare(
-                            profile.label(),
-                            flow,
-                            wanted,
-                            Purpose.PROFILE,
-                            hasMmp ? Contender.MMP : Contender.ALL,
-                            books,
-                            notes));
+                    all.ofProfile(profile.label(), profile, Purpose.PROFILE, hasMmp ? Contender.MMP : Contender.ALL));
         }
         if (!profiles.isEmpty()) {
             FlowProfile first = profiles.contains(FlowProfile.EQUITY) ? FlowProfile.EQUITY : profiles.get(0);
@@ -94,32 +85,29 @@ public record EngineBenchmark(
         ObjectNode byResting = details.putObject("by_resting");
         for (long size : resting) {
             listener.onProgress("filling a book", "sizes", byResting.size(), resting.size());
-            byResting.set("" + size, series("%,d resting orders", size, 1, size, Contender.BOOKS, books, notes));
+            byResting.set("" + size, all.ofSize("%,d resting orders", size, 1, size, Contender.BOOKS));
         }
         ObjectNode byInstruments = details.putObject("by_instruments");
         for (long size : instruments) {
             listener.onProgress("adding instruments", "sizes", byInstruments.size(), instruments.size());
             String name = size == 1 ? "%d instrument" : "%,d instruments";
-            byInstruments.set("" + size, series(name, size, size, RESTING_IN_EACH, Contender.ALL, books, notes));
+            byInstruments.set("" + size, all.ofSize(name, size, size, RESTING_IN_EACH, Contender.ALL));
         }
         ObjectNode cleared = details.putObject("cleared");
         if (clearedAccounts > 0) {
-            compareClearing(cleared, books, notes, listener);
+            notes.remark(
+                    "a cleared row's ratio is to the row above it; the pipeline's time is that of all its threads");
+            for (FlowProfile profile : profiles) {
+                listener.onProgress("clearing", "profiles", cleared.size(), profiles.size());
+                String name = String.format(Locale.ROOT, "%s, %,d accounts", profile.label(), clearedAccounts);
+                cleared.set(profile.label(), all.ofProfile(name, profile, Purpose.CLEARING, Contender.CLEARING));
+            }
         }
         if (hasPerpetual) {
             listener.onProgress("trading a perpetual", "profiles", 0, 1);
             notes.remark("a perpetual's ratio is to the row above it");
-            FlowGenerator flow = new FlowGenerator(FlowProfile.EQUITY, Long.MAX_VALUE, seed);
             byProfile.set(
-                    PERPETUAL,
-                    compare(
-                            PERPETUAL,
-                            flow,
-                            StreamMaker.resting(FlowProfile.EQUITY),
-                            Purpose.PERPETUAL,
-                            Contender.PERPETUAL,
-                            books,
-                            notes));
+                    PERPETUAL, all.ofProfile(PERPETUAL, FlowProfile.EQUITY, Purpose.PERPETUAL, Contender.PERPETUAL));
         }
         List<String> doubts = new ArrayList<>();
         for (ObjectNode group : List.of(byProfile, byResting, byInstruments, cleared)) {
@@ -131,73 +119,61 @@ public record EngineBenchmark(
         notes.doubt(doubts);
     }
 
-    private void compareClearing(ObjectNode byProfile, IsolatedBooks books, BenchNotes notes, Listener listener) {
-        notes.remark("a cleared row's ratio is to the row above it; the pipeline's time is that of all its threads");
-        for (FlowProfile profile : profiles) {
-            listener.onProgress("clearing", "profiles", byProfile.size(), profiles.size());
-            FlowGenerator flow = new FlowGenerator(profile, Long.MAX_VALUE, seed);
-            byProfile.set(
-                    profile.label(),
-                    compare(
-                            String.format(Locale.ROOT, "%s, %,d accounts", profile.label(), clearedAccounts),
-                            flow,
-                            StreamMaker.resting(profile),
-                            Purpose.CLEARING,
-                            Contender.CLEARING,
-                            books,
-                            notes));
-        }
-    }
+    /** The comparisons of one run, in which each contender keeps its compiled code. */
+    private final class Comparisons {
+        private final IsolatedBooks books = new IsolatedBooks();
+        private final BenchNotes notes;
 
-    private ObjectNode series(
-            String name,
-            long size,
-            long markets,
-            long restingInEach,
-            List<Contender> contenders,
-            IsolatedBooks books,
-            BenchNotes notes) {
-        FlowGenerator flow = FlowGenerator.ofMarkets((int) markets, (int) restingInEach, seed);
-        // Books keep about their size; not all have reached it at the same moment.
-        long wanted = markets * restingInEach * 19 / 20;
-        Purpose purpose = markets == JUDGED_INSTRUMENTS ? Purpose.JUDGED_STEP : Purpose.STEP;
-        return compare(String.format(Locale.ROOT, name, size), flow, wanted, purpose, contenders, books, notes);
-    }
+        Comparisons(BenchNotes notes) {
+            this.notes = notes;
+        }
 
-    private ObjectNode compare(
-            String name,
-            FlowGenerator flow,
-            long wanted,
-            Purpose purpose,
-            List<Contender> contenders,
-            IsolatedBooks books,
-            BenchNotes notes) {
-        notes.sample();
-        BookOperations stream = StreamMaker.make(flow, wanted, operations);
-        int owners = purpose == Purpose.CLEARING ? clearedAccounts : accounts;
-        if (owners > 1) {
-            stream.spreadOver(owners);
+        ObjectNode ofProfile(String name, FlowProfile profile, Purpose purpose, List<Contender> contenders) {
+            return compare(
+                    name,
+                    new FlowGenerator(profile, Long.MAX_VALUE, seed),
+                    StreamMaker.resting(profile),
+                    purpose,
+                    contenders);
         }
-        int times = purpose == Purpose.STEP ? Math.min(rounds, ROUNDS_OF_SERIES) : rounds;
-        InstrumentSpec each = flow.instruments().get(0);
-        BookTerms terms = new BookTerms(
-                flow.instruments().count(),
-                each.priceDecimals(),
-                each.tickSize(),
-                each.qtyDecimals(),
-                each.lotSize(),
-                owners,
-                isProtected,
-                bundleSize);
-        List<Contender> all = new ArrayList<>(contenders);
-        if (isProtected && purpose != Purpose.CLEARING && all.contains(Contender.ENGINE)) {
-            all.add(all.indexOf(Contender.ENGINE), Contender.PLAIN_ENGINE);
+
+        ObjectNode ofSize(String name, long size, long markets, long restingInEach, List<Contender> contenders) {
+            FlowGenerator flow = FlowGenerator.ofMarkets((int) markets, (int) restingInEach, seed);
+            // Books keep about their size; not all have reached it at the same moment.
+            long wanted = markets * restingInEach * 19 / 20;
+            Purpose purpose = markets == JUDGED_INSTRUMENTS ? Purpose.JUDGED_STEP : Purpose.STEP;
+            return compare(String.format(Locale.ROOT, name, size), flow, wanted, purpose, contenders);
         }
-        ObjectNode details = new BookComparison(name, purpose, stream, times, all, terms, books).run(notes);
-        if (purpose == Purpose.CLEARING) {
-            new PipelineComparison(stream, terms, books).run(name, rounds, notes, details);
+
+        private ObjectNode compare(
+                String name, FlowGenerator flow, long wanted, Purpose purpose, List<Contender> contenders) {
+            notes.sample();
+            BookOperations stream = StreamMaker.make(flow, wanted, operations);
+            int owners = purpose == Purpose.CLEARING ? clearedAccounts : accounts;
+            if (owners > 1) {
+                stream.spreadOver(owners);
+            }
+            int times = purpose == Purpose.STEP ? Math.min(rounds, ROUNDS_OF_SERIES) : rounds;
+            InstrumentSpec each = flow.instruments().get(0);
+            BookTerms terms = new BookTerms(
+                    flow.instruments().count(),
+                    each.priceDecimals(),
+                    each.tickSize(),
+                    each.qtyDecimals(),
+                    each.lotSize(),
+                    owners,
+                    isProtected,
+                    bundleSize);
+            List<Contender> all = new ArrayList<>(contenders);
+            if (isProtected && purpose != Purpose.CLEARING && all.contains(Contender.ENGINE)) {
+                all.add(all.indexOf(Contender.ENGINE), Contender.PLAIN_ENGINE);
+            }
+            ObjectNode details = new BookComparison(name, purpose, stream, times, all, terms, books).run(notes);
+            if (purpose == Purpose.CLEARING) {
+                new PipelineComparison(stream, terms, books).run(name, rounds, notes, details);
+            }
+            return details;
         }
-        return details;
     }
 
     static BigDecimal decimal(double value) {

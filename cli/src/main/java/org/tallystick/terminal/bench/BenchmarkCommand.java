@@ -141,6 +141,14 @@ abstract class BenchmarkCommand extends TallyCommand {
         check(value > 0, option + " must be 1 or more but was " + value);
     }
 
+    final void checkNotNegative(String option, long value) {
+        check(value >= 0, option + " must be 0 or more but was " + value);
+    }
+
+    final void checkRange(String option, long value, long least, long most) {
+        check(value >= least && value <= most, option + " must be " + least + " to " + most + " but was " + value);
+    }
+
     final void checkRising(String option, List<Long> values) {
         for (int i = 0; i < values.size(); i++) {
             check(

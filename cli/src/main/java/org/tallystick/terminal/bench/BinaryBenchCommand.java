@@ -30,7 +30,7 @@ final class BinaryBenchCommand extends LoadCommand {
 
     @Override
     Benchmark benchmark() {
-        check(port >= 0 && port <= 65_532, "--port must be 0 to 65532 but was " + port);
+        checkRange("--port", port, 0, 65_532);
         return new BinaryBenchmark(terms(), port);
     }
 }

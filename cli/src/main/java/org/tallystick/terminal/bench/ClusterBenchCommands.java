@@ -76,8 +76,7 @@ final class ClusterBenchCommands {
         @Override
         Benchmark benchmark() {
             checkPositive("--seconds", seconds);
-            return new SlowClientBenchmark(
-                    options.terms(Topology.ONE, Topology.THREE, Topology.FIVE), TimeUnit.SECONDS.toNanos(seconds));
+            return new SlowClientBenchmark(options.ofProcesses(), TimeUnit.SECONDS.toNanos(seconds));
         }
     }
 
@@ -111,8 +110,8 @@ final class ClusterBenchCommands {
         @Override
         Benchmark benchmark() {
             long most = MessageLimits.MAX_MESSAGE_RATE;
-            check(floodRate > 0 && floodRate <= most, "--flood-rate must be 1 to " + most + " but was " + floodRate);
-            check(limit > 0 && limit <= most, "--limit must be 1 to " + most + " but was " + limit);
+            checkRange("--flood-rate", floodRate, 1, most);
+            checkRange("--limit", limit, 1, most);
             return new FloodBenchmark(terms(), floodRate, limit);
         }
     }
@@ -202,7 +201,7 @@ final class ClusterBenchCommands {
 
         @Override
         Benchmark benchmark() {
-            return new SnapshotBenchmark(options.terms(Topology.ONE, Topology.THREE, Topology.FIVE), orders);
+            return new SnapshotBenchmark(options.ofProcesses(), orders);
         }
 
         @Override
@@ -278,6 +277,11 @@ final class ClusterBenchCommands {
             check(nodes.size() == 1, "--nodes takes one value, but got " + nodes.size() + " of them");
             check(durability.size() == 1, "--durability takes one value, but got " + durability.size() + " of them");
             return all(allowed).get(0);
+        }
+
+        /** The same for any number of nodes that are processes. */
+        ClusterTerms ofProcesses() {
+            return terms(Topology.ONE, Topology.THREE, Topology.FIVE);
         }
 
         /** Terms for each number of nodes at each durability level, checked. */

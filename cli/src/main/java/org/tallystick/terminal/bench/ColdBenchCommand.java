@@ -40,10 +40,7 @@ final class ColdBenchCommand extends BenchmarkCommand {
     @Override
     Benchmark benchmark() {
         checkPositive("--seconds", seconds);
-        check(settle >= 0, "--settle must be 0 or more but was " + settle);
-        return new ColdBenchmark(
-                options.terms(Topology.ONE, Topology.THREE, Topology.FIVE),
-                Duration.ofSeconds(seconds),
-                Duration.ofSeconds(settle));
+        checkNotNegative("--settle", settle);
+        return new ColdBenchmark(options.ofProcesses(), Duration.ofSeconds(seconds), Duration.ofSeconds(settle));
     }
 }

@@ -43,7 +43,7 @@ final class DefaultsBenchCommand extends BenchmarkCommand {
     Benchmark benchmark() {
         checkPositive("--rounds", rounds);
         checkPositive("--seconds", seconds);
-        check(warmUp >= 0, "--warm-up must be 0 or more but was " + warmUp);
+        checkNotNegative("--warm-up", warmUp);
         return new DefaultsBenchmark(
                 rounds,
                 Duration.ofSeconds(warmUp),

@@ -36,10 +36,8 @@ final class FixBenchCommand extends LoadCommand {
 
     @Override
     Benchmark benchmark() {
-        check(
-                sessions >= 1 && sessions <= FixBenchmark.MOST_SESSIONS,
-                "--sessions must be 1 to " + FixBenchmark.MOST_SESSIONS + " but was " + sessions);
-        check(port >= 0 && port < 65_535, "--port must be 0 to 65534 but was " + port);
+        checkRange("--sessions", sessions, 1, FixBenchmark.MOST_SESSIONS);
+        checkRange("--port", port, 0, 65_534);
         return new FixBenchmark(terms(), sessions, port);
     }
 }

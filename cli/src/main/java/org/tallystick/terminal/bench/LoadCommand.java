@@ -32,7 +32,7 @@ abstract class LoadCommand extends BenchmarkCommand {
         checkPositive("--seconds", seconds);
         checkPositive("--warm-up", warmUp);
         return new LoadTerms(
-                options.terms(Topology.ONE, Topology.THREE, Topology.FIVE),
+                options.ofProcesses(),
                 Duration.ofSeconds(warmUp),
                 Duration.ofSeconds(seconds),
                 commands().mainClass());

@@ -43,7 +43,7 @@ final class MachineBenchCommand extends BenchmarkCommand {
 
     @Override
     Benchmark benchmark() {
-        check(nodes > 0 && nodes <= MAX_NODES, "--nodes must be 1 to " + MAX_NODES + " but was " + nodes);
+        checkRange("--nodes", nodes, 1, MAX_NODES);
         checkPositive("--seconds", seconds);
         check(
                 dir == null || Files.isDirectory(dir) && Files.isWritable(dir),

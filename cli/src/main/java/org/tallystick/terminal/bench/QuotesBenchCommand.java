@@ -27,9 +27,7 @@ final class QuotesBenchCommand extends LoadCommand {
 
     @Override
     Benchmark benchmark() {
-        check(
-                instruments >= 1 && instruments <= MessageLimits.MAX_QUOTES,
-                "--instruments must be 1 to " + MessageLimits.MAX_QUOTES + " but was " + instruments);
+        checkRange("--instruments", instruments, 1, MessageLimits.MAX_QUOTES);
         return new QuotesBenchmark(terms(), instruments);
     }
 }

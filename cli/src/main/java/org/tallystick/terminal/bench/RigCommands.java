@@ -64,7 +64,7 @@ final class RigCommands {
 
         @Override
         Benchmark local() {
-            return new RttBenchmark(against.addTo(options.terms(Topology.values())), !isWithoutFloor);
+            return new RttBenchmark(options.terms(options.cluster.terms(Topology.values()), against), !isWithoutFloor);
         }
     }
 
@@ -105,7 +105,7 @@ final class RigCommands {
             List<Durability> levels = all.stream().map(ClusterTerms::durability).toList();
             boolean hasBoth = levels.equals(List.of(Durability.MEMORY, Durability.DISK));
             check(levels.size() == 1 || hasBoth, "--durability must be memory, disk or 'memory,disk'");
-            return new ThroughputBenchmark(against.addTo(options.terms(all.get(0))), hasBoth);
+            return new ThroughputBenchmark(options.terms(all.get(0), against), hasBoth);
         }
     }
 
@@ -213,7 +213,7 @@ final class RigCommands {
                 int rounds = (int) Math.max(1, Math.round(hours * 3600 / Math.max(1, options.seconds)));
                 terms = terms.rounds(rounds);
             }
-            return new SoakBenchmark(options.terms(terms));
+            return new SoakBenchmark(options.terms(terms, null));
         }
     }
 
@@ -235,7 +235,7 @@ final class RigCommands {
 
         @Override
         Benchmark benchmark() {
-            return new IdleBenchmark(against.addTo(options.terms(Topology.ONE, Topology.THREE, Topology.FIVE)));
+            return new IdleBenchmark(options.terms(options.cluster.ofProcesses(), against));
         }
     }
 
@@ -255,11 +255,6 @@ final class RigCommands {
         /** Null without the option. */
         Path checkout() {
             return baseline() == null ? null : checkout.toAbsolutePath().normalize();
-        }
-
-        RigTerms addTo(RigTerms terms) {
-            check(checkout == null || terms.topology().isProcesses(), "--against needs --nodes 1, 3 or 5");
-            return terms.against(baseline());
         }
     }
 
@@ -334,11 +329,14 @@ final class RigCommands {
 
         /** The terms, checked. */
         RigTerms terms(Topology... allowed) {
-            return terms(cluster.terms(allowed));
+            return terms(cluster.terms(allowed), null);
         }
 
-        /** The terms with those of the cluster, checked. */
-        RigTerms terms(ClusterTerms of) {
+        /** The terms with those of the cluster, checked; {@code against} is null for a command without that option. */
+        RigTerms terms(ClusterTerms of, AgainstOption against) {
+            check(
+                    against == null || against.checkout == null || of.topology().isProcesses(),
+                    "--against needs --nodes 1, 3 or 5");
             check(seconds > 0, "--seconds must be 1 or more but was " + seconds);
             check(warmUp >= 0, "--warm-up must be 0 or more but was " + warmUp);
             check(
@@ -361,7 +359,7 @@ final class RigCommands {
                     !isAlone,
                     hasRecorder,
                     !isSingle,
-                    null);
+                    against == null ? null : against.baseline());
         }
     }
 }

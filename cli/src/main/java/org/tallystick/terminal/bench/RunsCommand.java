@@ -68,11 +68,11 @@ final class RunsCommand extends BenchmarkCommand {
         int most = MessageLimits.MAX_POSITIONS;
         positions.forEach(each -> check(
                 each % 2 == 0 && each <= most, "--positions must be even and at most " + most + " but was " + each));
-        check(rounds > 0 && rounds <= MOST_ROUNDS, "--rounds must be 1 to " + MOST_ROUNDS + " but was " + rounds);
+        checkRange("--rounds", rounds, 1, MOST_ROUNDS);
         if (nodes == null) {
             check(durability == null && heartbeat.isEmpty(), "--durability and --heartbeat need --nodes");
             check(jvmFlags.isEmpty(), "--jvm needs --nodes");
-            return new RunsBenchmark(null, positions, rounds);
+            return new RunsBenchmark(null, positions, rounds, jvmFlags);
         }
         check(nodes.isProcesses(), "--nodes must be 1, 3 or 5 but was " + nodes);
         Durability level = durability == null ? Durability.MEMORY : durability;

@@ -59,12 +59,10 @@ final class ShardsBenchCommand extends BenchmarkCommand {
         check(
                 orders >= ORDERS_OF_A_CYCLE && orders % ORDERS_OF_A_CYCLE == 0,
                 "--orders must be a multiple of " + ORDERS_OF_A_CYCLE + " but was " + orders);
-        check(
-                inFlight >= ORDERS_OF_A_CYCLE && inFlight <= MOST_IN_FLIGHT,
-                "--in-flight must be " + ORDERS_OF_A_CYCLE + " to " + MOST_IN_FLIGHT + " but was " + inFlight);
+        checkRange("--in-flight", inFlight, ORDERS_OF_A_CYCLE, MOST_IN_FLIGHT);
         checkPositive("--rounds", rounds);
         checkPositive("--idle-seconds", idleSeconds);
-        check(warmUp >= 0, "--warm-up must be 0 or more but was " + warmUp);
+        checkNotNegative("--warm-up", warmUp);
         // At full load on few cores, a follower may wait for its turn for longer than the default heartbeat timeout.
         ClusterTerms terms = new ClusterTerms(nodes, Durability.MEMORY, 0, rounds, "3s");
         return new ShardsBenchmark(terms, orders, inFlight, warmUp, Duration.ofSeconds(idleSeconds));

@@ -41,6 +41,6 @@ final class StallBenchCommand extends BenchmarkCommand {
     @Override
     Benchmark benchmark() {
         checkPositive("--repeats", repeats);
-        return new StallBenchmark(options.terms(Topology.ONE, Topology.THREE, Topology.FIVE), sequences, repeats);
+        return new StallBenchmark(options.ofProcesses(), sequences, repeats);
     }
 }

@@ -118,8 +118,8 @@ final class VenueBenchCommand extends BenchmarkCommand {
     @Override
     Benchmark benchmark() {
         check(nodes == 1 || nodes == 3 || nodes == 5, "--nodes must be 1, 3 or 5 but was " + nodes);
-        check(rounds >= 0, "--rounds must be 0 or more but was " + rounds);
-        check(warmUp >= 0, "--warm-up must be 0 or more but was " + warmUp);
+        checkNotNegative("--rounds", rounds);
+        checkNotNegative("--warm-up", warmUp);
         check(
                 rounds > 0 || !skipsClimb || !skipsBurst,
                 "--rounds 0, --no-climb and --no-burst leave nothing to measure");

@@ -16,9 +16,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.tallystick.archive.purge.KeptPart;
-import org.tallystick.codecs.events.OrderAcceptedDecoder;
-import org.tallystick.codecs.events.OrderCancelledDecoder;
-import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.flow.fault.Faults.Fault;
 import org.tallystick.flow.run.AttachedReader;
 import org.tallystick.flow.run.ClusterAccess;
@@ -80,20 +77,7 @@ public final class ClusterSoak {
             Durability durability,
             Threading threading,
             Map<String, String> settings,
-            Purging purging) {
-        /** Without purging. */
-        public Terms(
-                Duration length,
-                long ratePerSecond,
-                Duration killInterval,
-                Duration quiet,
-                int nodes,
-                Durability durability,
-                Threading threading,
-                Map<String, String> settings) {
-            this(length, ratePerSecond, killInterval, quiet, nodes, durability, threading, settings, null);
-        }
-    }
+            Purging purging) {}
 
     /** How much the nodes keep while a backup follows them. The main class is that of {@code tally}. */
     public record Purging(KeptPart retention, String mainClass) {}
@@ -120,62 +104,7 @@ public final class ClusterSoak {
             Map<String, List<Trend>> trends,
             RecordsComparison.Result nodes,
             List<String> purging,
-            List<String> doubts) {
-        /** Without joined frames. */
-        public Outcome(
-                long messages,
-                long perSecond,
-                long orders,
-                long trades,
-                Duration longestWait,
-                List<FaultResult> kills,
-                Duration firstAnswer,
-                Map<String, List<Trend>> trends,
-                RecordsComparison.Result nodes,
-                List<String> purging,
-                List<String> doubts) {
-            this(
-                    messages,
-                    perSecond,
-                    orders,
-                    trades,
-                    new AttachedReader.Joined(0, 0),
-                    longestWait,
-                    kills,
-                    firstAnswer,
-                    trends,
-                    nodes,
-                    purging,
-                    doubts);
-        }
-
-        /** Without joined frames or purging. */
-        public Outcome(
-                long messages,
-                long perSecond,
-                long orders,
-                long trades,
-                Duration longestWait,
-                List<FaultResult> kills,
-                Duration firstAnswer,
-                Map<String, List<Trend>> trends,
-                RecordsComparison.Result nodes,
-                List<String> doubts) {
-            this(
-                    messages,
-                    perSecond,
-                    orders,
-                    trades,
-                    new AttachedReader.Joined(0, 0),
-                    longestWait,
-                    kills,
-                    firstAnswer,
-                    trends,
-                    nodes,
-                    List.of(),
-                    doubts);
-        }
-    }
+            List<String> doubts) {}
 
     /** Plans a run whose folder gets the cluster and the samples, and must hold no cluster yet. */
     public ClusterSoak(Path folder, Terms terms, Listener listener) {
@@ -326,8 +255,7 @@ public final class ClusterSoak {
         for (long passedNs = 0; passedNs < lengthNs && !isStopped; passedNs = System.nanoTime() - fromNs) {
             kills.isHolding(passedNs, lengthNs);
             long due = passedNs / 1_000 * terms.ratePerSecond / 1_000_000;
-            // Of eight messages, four travel alone and four in a bundle.
-            trader.sendUpTo(due % 8 < 4 ? due : due - due % 4, client);
+            trader.sendPaced(due, client);
             client.poll();
             if (trader.silenceNs() > PATIENCE.toNanos()) {
                 throw new IOException("no answer for " + PATIENCE.toSeconds() + " s");
@@ -382,8 +310,7 @@ public final class ClusterSoak {
     /** Compares what was sent with the reports to the session, and with the events that everybody gets. */
     private void check(LocalCluster cluster, MarketClient client, AttachedReader reader) throws IOException {
         stage = "counting";
-        client.send(client.session()::hash);
-        client.await("the exchange states its last event", () -> trader.lastEventSeq() > 0);
+        trader.askForLastEvent(client);
         // The nodes state their figures when the timer fires, and only then.
         client.await(
                 "the exchange's timer fires",
@@ -391,20 +318,6 @@ public final class ClusterSoak {
                         .leader()
                         .filter(leader -> leader.market().lastSeq() >= trader.lastEventSeq())
                         .isPresent());
-        if (!reader.await(trader.lastEventSeq(), TIMEOUT)) {
-            doubts.add("the event stream was read up to event " + reader.lastSeq() + ", its last is "
-                    + trader.lastEventSeq());
-        }
-        trader.doubt().ifPresent(doubts::add);
-        reader.doubt().ifPresent(doubts::add);
-        compare("new orders", trader.orders(), trader.acknowledged(), reader.count(OrderAcceptedDecoder.TEMPLATE_ID));
-        compare("trades", trader.trades(), trader.fills() / 2, reader.count(TradeDecoder.TEMPLATE_ID));
-        compare("cancels", trader.cancels(), trader.cancelled(), reader.count(OrderCancelledDecoder.TEMPLATE_ID));
-    }
-
-    private void compare(String what, long sent, long reported, long recorded) {
-        if (sent != reported || sent != recorded) {
-            doubts.add(what + ": " + sent + " sent, " + reported + " reported, " + recorded + " in the event stream");
-        }
+        trader.check(reader, TIMEOUT, doubts);
     }
 }

@@ -74,31 +74,7 @@ public final class ClusterTorture implements AutoCloseable {
             Path flow,
             Path instruments,
             Map<String, String> settings,
-            ClockMode clock) {
-        /** Under the flow's own clock. */
-        public Terms(
-                Set<FaultKind> kinds,
-                int kills,
-                boolean areAllKilled,
-                int nodes,
-                Durability durability,
-                long ratePerSecond,
-                Path flow,
-                Path instruments,
-                Map<String, String> settings) {
-            this(
-                    kinds,
-                    kills,
-                    areAllKilled,
-                    nodes,
-                    durability,
-                    ratePerSecond,
-                    flow,
-                    instruments,
-                    settings,
-                    ClockMode.FLOW);
-        }
-    }
+            ClockMode clock) {}
 
     public interface Listener extends FlowRun.Listener {
         /** A kind of fault cannot be made on this machine. */
@@ -119,18 +95,7 @@ public final class ClusterTorture implements AutoCloseable {
             long replays,
             AttachedReader.Joined joined,
             RecordsComparison.Result nodes,
-            List<String> doubts) {
-        /** Without joined frames. */
-        public Outcome(
-                RunSummary engine,
-                RunSummary cluster,
-                List<FaultResult> faults,
-                long replays,
-                RecordsComparison.Result nodes,
-                List<String> doubts) {
-            this(engine, cluster, faults, replays, new AttachedReader.Joined(0, 0), nodes, doubts);
-        }
-    }
+            List<String> doubts) {}
 
     /** Plans a run whose folder gets the cluster and the files of both runs, and must hold no cluster yet. */
     public ClusterTorture(Terms terms, Path out, Listener listener) {

@@ -1,12 +1,19 @@
 package org.tallystick.flow.fault;
 
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.OrderCancelRejectDecoder;
+import org.tallystick.codecs.events.OrderAcceptedDecoder;
+import org.tallystick.codecs.events.OrderCancelledDecoder;
+import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.types.OrdType;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
+import org.tallystick.flow.run.AttachedReader;
 import org.tallystick.flow.run.MarketClient;
 import org.tallystick.flow.run.RoundTrips;
 
@@ -37,6 +44,34 @@ final class SoakTrader extends RoundTrips {
             // Sending is all there is.
         }
         client.connection().endBundle();
+    }
+
+    /** The same on a schedule. Of eight messages, four travel alone and four in a bundle. */
+    void sendPaced(long due, MarketClient client) {
+        sendUpTo(due % 8 < 4 ? due : due - due % 4, client);
+    }
+
+    void askForLastEvent(MarketClient client) throws IOException {
+        client.send(client.session()::hash);
+        client.await("the exchange states its last event", () -> lastEventSeq() > 0);
+    }
+
+    /** Compares what was sent with the reports and with the events, up to the last event. */
+    void check(AttachedReader reader, Duration timeout, Collection<String> doubts) {
+        if (!reader.await(lastEventSeq(), timeout)) {
+            doubts.add("the event stream was read up to event " + reader.lastSeq() + ", its last is " + lastEventSeq());
+        }
+        doubt().ifPresent(doubts::add);
+        reader.doubt().ifPresent(doubts::add);
+        compare("new orders", orders(), acknowledged, reader.count(OrderAcceptedDecoder.TEMPLATE_ID), doubts);
+        compare("trades", trades(), fills() / 2, reader.count(TradeDecoder.TEMPLATE_ID), doubts);
+        compare("cancels", cancels(), cancelled, reader.count(OrderCancelledDecoder.TEMPLATE_ID), doubts);
+    }
+
+    private static void compare(String what, long sent, long reported, long recorded, Collection<String> doubts) {
+        if (sent != reported || sent != recorded) {
+            doubts.add(what + ": " + sent + " sent, " + reported + " reported, " + recorded + " in the event stream");
+        }
     }
 
     private boolean send(ExchangeSession session) {
@@ -85,10 +120,6 @@ final class SoakTrader extends RoundTrips {
     /** New orders that were acknowledged, each once and in order. */
     long acknowledged() {
         return acknowledged;
-    }
-
-    long cancelled() {
-        return cancelled;
     }
 
     /** Time since the last report, or since {@link #rest}, in nanoseconds. */

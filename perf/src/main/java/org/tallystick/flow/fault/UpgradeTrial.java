@@ -13,10 +13,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.events.OrderAcceptedDecoder;
-import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.flow.run.AttachedReader;
 import org.tallystick.flow.run.ClusterAccess;
 import org.tallystick.flow.run.MarketClient;
@@ -39,9 +37,8 @@ public final class UpgradeTrial {
 
     private static final long RING_BYTES = 4 << 20;
 
-    /** Where the archive and the checkouts of all releases have the program. Its manifest names the other jars. */
-    private static final List<String> JARS =
-            List.of("tally.jar", "cli/target/tally.jar", "client/terminal/target/tally.jar");
+    /** Where an archive and a checkout have the program. Its manifest names the other jars. */
+    private static final List<String> JARS = List.of("tally.jar", "cli/target/tally.jar");
 
     private final Terms terms;
     private final Path out;
@@ -226,8 +223,7 @@ public final class UpgradeTrial {
         long longestNs = 0;
         while (!running.isDone()) {
             long due = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNs) * terms.ratePerSecond / 1_000;
-            // Of eight messages, four travel alone and four in a bundle.
-            trader.sendUpTo(due % 8 < 4 ? due : due - due % 4, client);
+            trader.sendPaced(due, client);
             longestNs = Math.max(longestNs, trader.silenceNs());
             if (longestNs > TIMEOUT.toNanos()) {
                 throw new IOException("no answer for " + TIMEOUT.toSeconds() + " s");
@@ -241,23 +237,11 @@ public final class UpgradeTrial {
 
     /** Compares what was sent with the reports to the session, and with the events. */
     private void check(AttachedReader reader) throws IOException {
-        client.send(client.session()::hash);
-        client.await("the exchange states its last event", () -> trader.lastEventSeq() > 0);
+        trader.askForLastEvent(client);
         client.await(
                 "all nodes have the last event",
                 () -> cluster.glance().nodes().stream()
                         .allMatch(node -> node.market().lastSeq() >= trader.lastEventSeq()));
-        if (!reader.await(trader.lastEventSeq(), TIMEOUT)) {
-            doubts.add("the attached reader saw " + reader.lastSeq() + " events of " + trader.lastEventSeq());
-        }
-        Stream.concat(trader.doubt().stream(), reader.doubt().stream()).forEach(doubts::add);
-        compare("orders", trader.orders(), trader.acknowledged(), reader.count(OrderAcceptedDecoder.TEMPLATE_ID));
-        compare("trades", trader.trades(), trader.fills() / 2, reader.count(TradeDecoder.TEMPLATE_ID));
-    }
-
-    private void compare(String what, long expected, long reported, long recorded) {
-        if (reported != expected || recorded != expected) {
-            doubts.add(what + ": " + expected + " expected, " + reported + " reported, " + recorded + " recorded");
-        }
+        trader.check(reader, TIMEOUT, doubts);
     }
 }

@@ -52,7 +52,7 @@ public record AgeBenchmark(ClusterTerms terms, long young, long old, String main
                         .log(line -> {})
                         .build());
                 Mix mix = MIX.create();
-                ExchangeClient client = ExchangeClient.open(ClusterAccess.quiet(cluster), mix)) {
+                ExchangeClient client = ExchangeClient.open(ClusterAccess.quiet(cluster), mix, 1)) {
             terms.describe(notes, cluster);
             notes.remark(MIX.describe());
             notes.remark("CPU time of the reader's own process; the terminal has the development key, and a"

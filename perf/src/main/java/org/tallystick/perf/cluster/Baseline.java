@@ -1,22 +1,18 @@
 package org.tallystick.perf.cluster;
 
-import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.tallystick.flow.fault.UpgradeTrial;
-import org.tallystick.node.Threading;
 
 /** Another build of the exchange, whose nodes take turns with ours. Its jar names the rest of its class path. */
 public record Baseline(Path jar) {
     /** The folders from a jar's own to the root of its checkout, at most. */
-    private static final int JAR_DEPTH = 4;
+    private static final int JAR_DEPTH = 3;
 
     /**
-     * Finds the jar in a checkout of any release, or in an unpacked distribution.
+     * Finds the jar in a checkout, or in an unpacked distribution.
      *
      * @throws IllegalArgumentException where there is none, or its path cannot be given to a node
      */
@@ -36,17 +32,6 @@ public record Baseline(Path jar) {
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("no scripts/tally or bin/tally belongs to " + jar));
-    }
-
-    /** Whether its nodes have this threading. */
-    boolean knows(Threading threading) {
-        try (URLClassLoader build =
-                new URLClassLoader(new URL[] {jar.toUri().toURL()}, ClassLoader.getPlatformClassLoader())) {
-            return Stream.of(build.loadClass(Threading.class.getName()).getFields())
-                    .anyMatch(field -> field.getName().equals(threading.name()));
-        } catch (IOException | ClassNotFoundException e) {
-            throw new IllegalArgumentException(jar + " is not a complete build: " + e, e);
-        }
     }
 
     String jvmFlag() {

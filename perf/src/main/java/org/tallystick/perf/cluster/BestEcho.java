@@ -47,12 +47,12 @@ final class BestEcho {
     /** Notes the ratio of the exchange's rates, by round, to those of the echo with the highest median. */
     static void noteRatio(BenchNotes notes, Map<Integer, Double> rates) {
         THREADINGS.stream()
-                .filter(each -> !rounds(notes, each).isEmpty())
-                .max(Comparator.comparingDouble(each -> medianRate(rounds(notes, each))))
+                .filter(each -> !notes.goodRounds(seriesOf(each)).isEmpty())
+                .max(Comparator.comparingDouble(each -> medianRate(notes.goodRounds(seriesOf(each)))))
                 .ifPresent(best -> {
                     notes.remark("the echo's best threading: " + nameOf(best));
                     notes.details().put("best_echo_threading", nameOf(best));
-                    for (BenchRun.Series echo : rounds(notes, best)) {
+                    for (BenchRun.Series echo : notes.goodRounds(seriesOf(best))) {
                         if (rates.containsKey(echo.round())) {
                             notes.gain(RATIO, "ratio").add(rates.get(echo.round()) / echo.achievedPerSecond());
                         }
@@ -63,12 +63,6 @@ final class BestEcho {
     private static double medianRate(List<BenchRun.Series> rounds) {
         return Spread.of(rounds.stream().map(BenchRun.Series::achievedPerSecond).toList())
                 .median();
-    }
-
-    private static List<BenchRun.Series> rounds(BenchNotes notes, Threading threading) {
-        return notes.series().stream()
-                .filter(each -> each.name().equals(seriesOf(threading)) && each.isGood())
-                .toList();
     }
 
     private static String seriesOf(Threading threading) {

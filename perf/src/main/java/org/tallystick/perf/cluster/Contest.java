@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Threading;
@@ -107,11 +106,6 @@ final class Contest implements AutoCloseable {
 
     /** Adds an exchange, and the echoes and the baseline that the terms ask for. */
     void addAll() {
-        addAll(Threading.LOCAL);
-    }
-
-    /** The same, with the threading for a baseline that lacks that of the terms. */
-    void addAll(Threading fallback) {
         addExchange(BenchRun.EXCHANGE, terms.durability(), terms.sessions());
         if (terms.hasEcho()) {
             addEcho(ECHO, false, EchoSizes.Bundles.NONE);
@@ -120,7 +114,7 @@ final class Contest implements AutoCloseable {
             addEcho(RECORDER, true, EchoSizes.Bundles.NONE);
         }
         if (terms.baseline() != null) {
-            addBaseline(terms.baseline(), terms.baseline().knows(terms.threading()) ? terms.threading() : fallback);
+            addBaseline(terms.baseline());
         }
     }
 
@@ -160,19 +154,22 @@ final class Contest implements AutoCloseable {
         hasSnapshots = true;
     }
 
-    private void addBaseline(Baseline baseline, Threading threading) {
+    private void addBaseline(Baseline baseline) {
         notes.remark(
                 "%s: the nodes of %s, commit %s, profile %s",
                 BASELINE,
                 baseline.jar(),
                 ThisMachine.commitOf(baseline.jar()),
-                threading.name().toLowerCase(Locale.ROOT));
+                terms.threading().name().toLowerCase(Locale.ROOT));
         LocalClusterConfig config = cluster(BASELINE, terms.durability())
-                .threading(threading)
                 .jvmFlag(baseline.jvmFlag())
                 .build();
         add(Entrant.exchange(
-                BASELINE, new ClusterDeployment(config, threading), terms.mix(), terms.sessions(), terms.hasBundles()));
+                BASELINE,
+                new ClusterDeployment(config, terms.threading()),
+                terms.mix(),
+                terms.sessions(),
+                terms.hasBundles()));
     }
 
     Entrant addExchange(String name, Durability durability, int maxSessions) {
@@ -361,8 +358,8 @@ final class Contest implements AutoCloseable {
             notes.figure(name + ": disk a command, on a node", "bytes")
                     .add(bytesAMessage(NodeReadings.recordedBytes(entrant.deployment) - recorded, peer.sent()));
         }
-        noteLeg(name + ": client to the leader's log", result.toLog());
-        noteLeg(name + ": leader's log to client, commit included", result.fromLog());
+        notes.times(name + ": client to the leader's log", result.toLog());
+        notes.times(name + ": leader's log to client, commit included", result.fromLog());
         notes.figure(name + ": apply in the leader's engine, mean of one message in eight", "ns")
                 .add(NodeReadings.applied(entrant.deployment).meanSince(before));
         double withTime = calmBytes * terms.steady().toNanos() / 1e9;
@@ -371,13 +368,6 @@ final class Contest implements AutoCloseable {
                                 + ", a message, above what comes with time",
                         "bytes")
                 .add(bytesAMessage(result.allocatedBytes() - withTime, result.answered()));
-    }
-
-    private void noteLeg(String name, Histogram times) {
-        if (times != null) {
-            notes.figure(name + ", p50", "ns").add(times.getValueAtPercentile(50));
-            notes.figure(name + ", p99", "ns").add(times.getValueAtPercentile(99));
-        }
     }
 
     /** To a tenth: what comes with time, not with messages, is less. */

@@ -68,11 +68,7 @@ public final class ExchangeClient extends SessionPeer {
 
     /** Connects one session to a new cluster, over a media driver of its own. */
     static ExchangeClient open(LocalCluster cluster, Mix mix) throws IOException {
-        return open(new ClusterAccess(cluster), mix);
-    }
-
-    static ExchangeClient open(ClusterAccess access, Mix mix) throws IOException {
-        return open(access, mix, 1);
+        return open(new ClusterAccess(cluster), mix, 1);
     }
 
     /** The same in a market that has room for the rings of so many sessions. */

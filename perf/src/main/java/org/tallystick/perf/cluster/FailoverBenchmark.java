@@ -70,8 +70,7 @@ public record FailoverBenchmark(ClusterTerms terms) implements Benchmark {
     }
 
     private static void noteSummary(BenchNotes notes, Histogram calm, long orders) {
-        notes.figure("round trips between the kills, p50", "ns").add(calm.getValueAtPercentile(50));
-        notes.figure("round trips between the kills, p99", "ns").add(calm.getValueAtPercentile(99));
+        notes.times("round trips between the kills", calm);
         notes.details()
                 .put("orders", orders)
                 .put("answer_median_ns", medianNs(notes, Kill.ANSWER))

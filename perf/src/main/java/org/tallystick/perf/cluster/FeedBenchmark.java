@@ -144,8 +144,7 @@ public record FeedBenchmark(LoadTerms terms, Baseline baseline) implements Bench
         if (times == null || times.getTotalCount() == 0) {
             throw new IOException("nothing came " + name);
         }
-        notes.figure(name + ", p50", "ns").add(times.getValueAtPercentile(50));
-        notes.figure(name + ", p99", "ns").add(times.getValueAtPercentile(99));
+        notes.times(name, times);
         return times.getValueAtPercentile(50);
     }
 

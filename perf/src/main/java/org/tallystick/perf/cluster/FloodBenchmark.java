@@ -76,8 +76,7 @@ public record FloodBenchmark(LoadTerms load, long floodRate, long limit) impleme
             notes.doubt(doubts.stream().distinct().toList());
         }
         for (Turn turn : List.of(Turn.FLOOD, Turn.LIMITED)) {
-            notes.percentileRatio(turn.series, Turn.ALONE.series, "50");
-            notes.percentileRatio(turn.series, Turn.ALONE.series, "99");
+            notes.percentileRatio(turn.series, Turn.ALONE.series, "50", "99");
         }
     }
 
@@ -144,14 +143,14 @@ public record FloodBenchmark(LoadTerms load, long floodRate, long limit) impleme
         /** Returns the bytes by which the log grew. */
         private long measure(Turn turn, int round) throws IOException {
             limit(turn == Turn.LIMITED ? Long.toString(plan.limit) : null);
-            long position = commitPosition();
+            long position = NodeReadings.greatest(cluster, NodeStatus::commitPosition);
             long answered = flooder.answered();
             if (turn != Turn.ALONE) {
                 flooder.start(plan.floodRate);
             }
             Histogram times = trade(plan.load.steady().toNanos());
             long passed = flooder.answered() - answered;
-            long logBytes = commitPosition() - position;
+            long logBytes = NodeReadings.greatest(cluster, NodeStatus::commitPosition) - position;
             notes.round(
                     turn.series,
                     round,
@@ -188,13 +187,6 @@ public record FloodBenchmark(LoadTerms load, long floodRate, long limit) impleme
             flooder.stop();
             quiet.connection().await("the flooder's mass cancel is answered", flooder::isAtRest);
             return System.nanoTime() - beganNs;
-        }
-
-        private long commitPosition() {
-            return cluster.glance().nodes().stream()
-                    .mapToLong(NodeStatus::commitPosition)
-                    .max()
-                    .orElseThrow();
         }
 
         private static double perSecond(long count, long durationNs) {

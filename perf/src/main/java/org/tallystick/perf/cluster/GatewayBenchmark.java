@@ -3,7 +3,6 @@ package org.tallystick.perf.cluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.tallystick.perf.mix.ExpiringOrders;
 import org.tallystick.perf.mix.Mix;
@@ -78,7 +77,7 @@ public record GatewayBenchmark(LoadTerms terms, int readers) implements Benchmar
             notes.figure("from a trade to a reader, p99", "ms").add(ages.getValueAtPercentile(99) / 1e6);
             notes.sample();
         }
-        List.of("50", "99").forEach(percentile -> notes.percentileRatio(POST, BINARY, percentile));
+        notes.percentileRatio(POST, BINARY, "50", "99");
     }
 
     private static void note(Audience.Outcome outcome, BenchNotes notes) {

@@ -6,7 +6,6 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.tallystick.node.Threading;
 import org.tallystick.perf.rig.BenchNotes;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
@@ -25,7 +24,7 @@ public record IdleBenchmark(RigTerms terms) implements Benchmark {
             notes.remark(
                     "a client is connected and sends nothing; rounds of %d s",
                     terms.steady().toSeconds());
-            contest.addAll(Threading.QUIET);
+            contest.addAll();
             contest.turns((entrant, round) -> {
                 DoubleSummaryStatistics shares = measure(entrant, round == 1 ? FIRST_SETTLE_NS : SETTLE_NS);
                 notes.cost(entrant.name + ": share of a core, of the node that takes most", "share")

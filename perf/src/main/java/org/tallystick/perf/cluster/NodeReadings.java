@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.node.RunningFile;
 import org.tallystick.node.counters.CounterValues;
@@ -80,10 +81,12 @@ final class NodeReadings {
 
     /** The latest term; every election begins one, also one that is broken off. */
     static long term(LocalCluster cluster) {
-        return cluster.glance().nodes().stream()
-                .mapToLong(NodeStatus::term)
-                .max()
-                .orElse(NodeStatus.NONE);
+        return greatest(cluster, NodeStatus::term);
+    }
+
+    /** The greatest value that a node states. */
+    static long greatest(LocalCluster cluster, ToLongFunction<NodeStatus> value) {
+        return cluster.glance().nodes().stream().mapToLong(value).max().orElseThrow();
     }
 
     /** Bytes that the leader's archive has written of the log and the event stream. */

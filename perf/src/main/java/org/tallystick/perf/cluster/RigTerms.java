@@ -28,25 +28,6 @@ public record RigTerms(
         boolean hasBundles,
         Baseline baseline) {
 
-    /** The same terms with another baseline. */
-    public RigTerms against(Baseline other) {
-        return new RigTerms(
-                topology,
-                durability,
-                threading,
-                heartbeatTimeout,
-                mix,
-                sessions,
-                ratePerSecond,
-                rounds,
-                warmUp,
-                steady,
-                hasEcho,
-                hasRecorder,
-                hasBundles,
-                other);
-    }
-
     /** A sentence for the conditions of a run. */
     public String describeRounds() {
         return String.format(

@@ -48,8 +48,7 @@ public record RttBenchmark(RigTerms terms, boolean hasFloor) implements Benchmar
                     notes.processorRatio(BenchRun.EXCHANGE, other.name);
                 }
             }
-            notes.series().stream()
-                    .filter(each -> each.name().equals(BenchRun.EXCHANGE) && each.isGood())
+            notes.goodRounds(BenchRun.EXCHANGE)
                     .forEach(each ->
                             notes.figure(BenchRun.EXCHANGE + ANSWERED, "1/s").add(each.achievedPerSecond()));
             if (terms.topology().isProcesses()) {

@@ -47,10 +47,6 @@ public record RunsBenchmark(ClusterTerms terms, List<Long> positions, int rounds
     private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final double MS = 1e6;
 
-    public RunsBenchmark(ClusterTerms terms, List<Long> positions, int rounds) {
-        this(terms, positions, rounds, List.of());
-    }
-
     @Override
     public void run(Path folder, BenchNotes notes, Listener listener) throws IOException {
         notes.remark(

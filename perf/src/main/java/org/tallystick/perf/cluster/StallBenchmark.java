@@ -9,7 +9,6 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.ToLongFunction;
 import org.HdrHistogram.Histogram;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.trading.Dialog;
@@ -47,8 +46,8 @@ public record StallBenchmark(ClusterTerms terms, List<StallSequence> sequences, 
     public void run(Path folder, BenchNotes notes, Listener listener) throws IOException {
         try (LocalCluster cluster = LocalCluster.start(
                         terms.config(folder.resolve("cluster")).build());
-                RemoteExchange near = connect(cluster);
-                RemoteExchange far = connect(cluster);
+                RemoteExchange near = RemoteExchange.at(cluster).open();
+                RemoteExchange far = RemoteExchange.at(cluster).open();
                 MarketSetup market =
                         MarketSetup.on(near).instrument(QUIET).instrument(HEAVY).participant(HEAVY);
                 Trader heavy = Trader.connect(
@@ -57,7 +56,7 @@ public record StallBenchmark(ClusterTerms terms, List<StallSequence> sequences, 
             terms.describe(notes, cluster);
             notes.remark("another trader sends each sequence %d times a round, in an instrument of its own", repeats);
             Trader quiet = market.trader(QUIET);
-            long term = greatest(cluster, NodeStatus::term);
+            long term = NodeReadings.term(cluster);
             // The quiet trader's own first orders are slow, whatever the other one does.
             trade(quiet, () -> read(heavy));
             for (StallSequence sequence : sequences) {
@@ -70,14 +69,16 @@ public record StallBenchmark(ClusterTerms terms, List<StallSequence> sequences, 
                 measure(quiet, () -> read(heavy), ALONE, round, notes);
                 for (StallSequence sequence : sequences) {
                     String series = nameOf(sequence);
-                    long position = greatest(cluster, NodeStatus::eventPosition);
+                    long position = NodeReadings.greatest(cluster, NodeStatus::eventPosition);
                     measure(quiet, () -> repeat(heavy, sequence), series, round, notes);
                     notes.figure(series + ": events of one repetition", "MB")
-                            .add((greatest(cluster, NodeStatus::eventPosition) - position) / 1e6 / repeats);
+                            .add((NodeReadings.greatest(cluster, NodeStatus::eventPosition) - position)
+                                    / 1e6
+                                    / repeats);
                 }
                 notes.sample();
             }
-            long elections = greatest(cluster, NodeStatus::term) - term;
+            long elections = NodeReadings.term(cluster) - term;
             notes.figure("elections", "").add(elections);
             notes.doubt(elections == 0 ? List.of() : List.of("the leader has changed"));
         }
@@ -85,10 +86,6 @@ public record StallBenchmark(ClusterTerms terms, List<StallSequence> sequences, 
 
     private static String nameOf(StallSequence sequence) {
         return sequence.name().toLowerCase(Locale.ROOT);
-    }
-
-    private static RemoteExchange connect(LocalCluster cluster) {
-        return RemoteExchange.at(cluster).open();
     }
 
     private void repeat(Trader heavy, StallSequence sequence) {
@@ -149,9 +146,5 @@ public record StallBenchmark(ClusterTerms terms, List<StallSequence> sequences, 
         if (work == 0) {
             LockSupport.parkNanos(NAP_NS);
         }
-    }
-
-    private static long greatest(LocalCluster cluster, ToLongFunction<NodeStatus> value) {
-        return cluster.glance().nodes().stream().mapToLong(value).max().orElseThrow();
     }
 }

@@ -111,15 +111,14 @@ public record BinaryBenchmark(LoadTerms terms, int port) implements Benchmark {
                     .add(relayNs > 0 ? gatewayNs / relayNs : Double.NaN);
         }
         for (String other : List.of(DIRECT, BY_FIX)) {
-            List.of("50", "99").forEach(percentile -> notes.percentileRatio(BY_TLS, other, percentile));
+            notes.percentileRatio(BY_TLS, other, "50", "99");
         }
     }
 
     /** NaN for a failed round, which then does not count. */
     private static double medianNs(BenchNotes notes, String name, int round) {
-        return notes.series().stream()
-                .filter(each ->
-                        each.name().equals(name) && each.round() == round && each.ratePerSecond() > 0 && each.isGood())
+        return notes.goodRounds(name).stream()
+                .filter(each -> each.round() == round && each.ratePerSecond() > 0)
                 .mapToDouble(each -> each.percentilesNs().get("50"))
                 .findFirst()
                 .orElse(Double.NaN);

@@ -84,7 +84,7 @@ public record FixBenchmark(LoadTerms terms, int sessions, int port) implements B
         }
         contest.atRate(participants);
         for (String other : List.of(ACCEPTOR, BINARY)) {
-            List.of("50", "99").forEach(percentile -> notes.percentileRatio(BY_FIX, other, percentile));
+            notes.percentileRatio(BY_FIX, other, "50", "99");
         }
     }
 

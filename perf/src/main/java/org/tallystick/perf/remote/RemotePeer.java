@@ -35,18 +35,9 @@ final class RemotePeer extends SessionPeer {
     /** Attaches sessions whose orders the exchange cancels as soon as they end or lose their connection. */
     void attach(int sessions, int maxUnanswered) {
         for (int i = 0; i < sessions; i++) {
-            SessionConfig usual = SessionConfig.of(connection.participant, RemoteConnection.sessionName(i + 1));
-            SessionConfig config = new SessionConfig(
-                    usual.participant(),
-                    usual.session(),
-                    usual.fromReportSeq(),
-                    CancelOnDisconnect.BOTH,
-                    Duration.ZERO,
-                    maxUnanswered,
-                    usual.bufferLength(),
-                    usual.retryAfter(),
-                    usual.idleInterval(),
-                    usual.maxAge());
+            SessionConfig config = SessionConfig.of(connection.participant, RemoteConnection.sessionName(i + 1))
+                    .cancelOnDisconnect(CancelOnDisconnect.BOTH, Duration.ZERO)
+                    .maxUnacknowledged(maxUnanswered);
             Lane lane = new Desk();
             ExchangeSession session = connection.client.attach(config, lane);
             lane.use(link, session, orders.sender(session, sessions));

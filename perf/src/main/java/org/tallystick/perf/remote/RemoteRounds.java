@@ -49,14 +49,8 @@ record RemoteRounds(
 
     void knee(List<Long> rates) throws IOException {
         for (int round = 1; round <= terms.rounds(); round++) {
-            long kept = 0;
-            for (long rate : rates) {
-                if (!atRate(round, rate).isGood()) {
-                    break;
-                }
-                kept = rate;
-            }
-            notes.figure(BenchRun.EXCHANGE + KneeBenchmark.GREATEST_RATE, "1/s").add(kept);
+            int number = round;
+            KneeBenchmark.climb(BenchRun.EXCHANGE, rates, notes, rate -> atRate(number, rate));
         }
         notes.remark(KneeBenchmark.END_OF_A_CLIMB);
     }

@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
@@ -128,9 +127,24 @@ public final class BenchNotes {
         return figures.computeIfAbsent(name, key -> new Readings(unit, ">=", new ArrayList<>()));
     }
 
+    /** Adds the p50 and the p99 of some times to two figures; nothing for null. */
+    public void times(String name, Histogram timesNs) {
+        if (timesNs != null) {
+            figure(name + ", p50", "ns").add(timesNs.getValueAtPercentile(50));
+            figure(name + ", p99", "ns").add(timesNs.getValueAtPercentile(99));
+        }
+    }
+
     /** The rounds so far. */
     public List<BenchRun.Series> series() {
         return series;
+    }
+
+    /** The rounds of one participant that count. */
+    public List<BenchRun.Series> goodRounds(String name) {
+        return series.stream()
+                .filter(each -> each.name().equals(name) && each.isGood())
+                .toList();
     }
 
     /** Adds a round of the load rig, with its files. */
@@ -213,16 +227,18 @@ public final class BenchNotes {
         addBare(1, ratePerSecond, 0, 0, "FAIL: " + String.join(", ", reasons), null);
     }
 
-    /** Notes how a percentile of one participant compares with that of another, as far as rounds of both count. */
-    public void percentileRatio(String of, String to, String percentile) {
-        // At full load, a round trip only tells how many messages are under way.
-        ratio(
-                of,
-                to,
-                "p" + percentile,
-                each -> each.ratePerSecond() == 0
-                        ? Double.NaN
-                        : each.percentilesNs().get(percentile));
+    /** Notes how percentiles of one participant compare with those of another, as far as rounds of both count. */
+    public void percentileRatio(String of, String to, String... percentiles) {
+        for (String percentile : percentiles) {
+            // At full load, a round trip only tells how many messages are in flight.
+            ratio(
+                    of,
+                    to,
+                    "p" + percentile,
+                    each -> each.ratePerSecond() == 0
+                            ? Double.NaN
+                            : each.percentilesNs().get(percentile));
+        }
     }
 
     public void throughputRatio(String of, String to) {
@@ -235,25 +251,16 @@ public final class BenchNotes {
 
     private void ratio(String of, String to, String what, ToDoubleFunction<BenchRun.Series> figure) {
         List<Double> readings = new ArrayList<>();
-        for (BenchRun.Series mine : series) {
-            if (mine.name().equals(of) && mine.isGood()) {
-                beside(mine, to)
-                        .ifPresent(other -> readings.add(figure.applyAsDouble(mine) / figure.applyAsDouble(other)));
-            }
+        for (BenchRun.Series mine : goodRounds(of)) {
+            goodRounds(to).stream()
+                    .filter(other -> other.round() == mine.round() && other.ratePerSecond() == mine.ratePerSecond())
+                    .findFirst()
+                    .ifPresent(other -> readings.add(figure.applyAsDouble(mine) / figure.applyAsDouble(other)));
         }
         if (Spread.of(readings).isKnown()) {
             BenchRun.Value value = BenchRun.Value.of(what, "ratio", readings, null);
             ratios.add(new BenchRun.Ratio(of, to, what, value.value(), value.min(), value.max(), value.interval()));
         }
-    }
-
-    private Optional<BenchRun.Series> beside(BenchRun.Series mine, String name) {
-        return series.stream()
-                .filter(other -> other.name().equals(name)
-                        && other.isGood()
-                        && other.round() == mine.round()
-                        && other.ratePerSecond() == mine.ratePerSecond())
-                .findFirst();
     }
 
     /** The figures that have readings. */
