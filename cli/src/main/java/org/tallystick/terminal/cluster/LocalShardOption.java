@@ -4,12 +4,12 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.tallystick.base.Failures;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.LocalClusterException;
 import org.tallystick.terminal.console.ExitCodes;
-import org.tallystick.terminal.console.Failures;
 import org.tallystick.terminal.console.SharedOptions;
 import picocli.CommandLine.Option;
 

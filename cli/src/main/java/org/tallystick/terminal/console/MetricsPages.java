@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.base.Failures;
 import org.tallystick.gateway.common.DiskSpace;
 import org.tallystick.gateway.common.Probes;
 import org.tallystick.gateway.common.ServerCertificate;
@@ -29,14 +30,6 @@ import picocli.CommandLine.Option;
  * The option {@code --metrics HOST:PORT} of a long-running command, and its pages. Any thread may set what they return.
  */
 public final class MetricsPages extends SharedOptions implements AutoCloseable {
-    /** The page with a line for each problem that does not keep the process from serving yet. */
-    public static final String WARNINGS = "/warnings";
-
-    /** The page of a sealer with its newest checkpoint. */
-    public static final String CHECKPOINT = "/checkpoint";
-
-    public static final String NO_LEADER = "the exchange has no leader";
-
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(3);
 
     @Option(
@@ -80,7 +73,7 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
                     .metrics(() -> metrics.get() + probes.metrics() + diskMetrics())
                     .probe(Probes.LIVE, () -> probes.ask(Probes.LIVE).join())
                     .probe(Probes.READY, () -> probes.ask(Probes.READY).join())
-                    .text(WARNINGS, this::warnings);
+                    .text(Probes.WARNINGS, this::warnings);
             ownPages.forEach(server::text);
             server.start();
         } catch (IOException e) {
@@ -96,7 +89,7 @@ public final class MetricsPages extends SharedOptions implements AutoCloseable {
         return this;
     }
 
-    /** Adds a line to the {@link #WARNINGS} while the supplier returns one. */
+    /** Adds a line to the {@link Probes#WARNINGS} while the supplier returns one. */
     public void warning(Supplier<String> line) {
         ownWarnings.add(line);
     }

@@ -5,11 +5,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
 import org.tallystick.admin.ShardException;
+import org.tallystick.base.Failures;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.ExitCodes;
-import org.tallystick.terminal.console.Failures;
 
 /** Why a command ends without its result: a code for scripts, and a message for people. */
 public final class CommandFailure extends RuntimeException {

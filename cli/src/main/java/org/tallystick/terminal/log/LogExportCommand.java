@@ -28,12 +28,12 @@ import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
+import org.tallystick.base.PathSyntax;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.gateway.common.WriteFailures;
 import org.tallystick.terminal.console.ClusterWait;
 import org.tallystick.terminal.console.EngineTimeConverter;
 import org.tallystick.terminal.console.ExitCodes;
-import org.tallystick.terminal.console.LocalPath;
 import org.tallystick.terminal.console.MetricsPages;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
@@ -162,7 +162,7 @@ public final class LogExportCommand extends TallyCommand {
     public Integer call() throws Exception {
         check(to != null, "Say where to: --to duckdb:FILE, --to postgres://..., or --to FOLDER --format csv");
         if (!RowStore.isStore(to) || to.matches("duckdb:.*:/.*")) {
-            String problem = LocalPath.problemOfTarget(to.replaceFirst("^duckdb:", ""));
+            String problem = PathSyntax.problemOfTarget(to.replaceFirst("^duckdb:", ""));
             check(problem == null, "--to takes duckdb:FILE, postgres://... or a folder: " + problem);
         }
         check(depth >= 1, "--depth must be 1 or more but was " + depth);

@@ -8,9 +8,9 @@ import java.util.function.IntUnaryOperator;
 import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.base.Failures;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.terminal.console.ExitCodes;
-import org.tallystick.terminal.console.Failures;
 import picocli.CommandLine.ParameterException;
 
 /** Does a job for each shard that a command line names. A shard's failure is reported, and does not stop the others. */

@@ -20,6 +20,7 @@ import org.tallystick.archive.seal.SealWriter;
 import org.tallystick.archive.seal.Sealer;
 import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.client.EventStreamConfig;
+import org.tallystick.gateway.common.Probes;
 import org.tallystick.gateway.common.StreamLag;
 import org.tallystick.metrics.Metrics;
 import org.tallystick.node.ClientDriver;
@@ -114,7 +115,7 @@ final class SealRunCommand extends TallyCommand {
         SealServer server = listen == null ? null : serve(folder);
         try (server;
                 MetricsPages open = pages.needs(folder)
-                        .page(MetricsPages.CHECKPOINT, () -> checkpointIn(folder))
+                        .page(Probes.CHECKPOINT, () -> checkpointIn(folder))
                         .open()) {
             if (open.isGiven()) {
                 say("Metrics at %s", open.url());

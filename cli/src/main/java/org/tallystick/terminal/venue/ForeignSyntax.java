@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.tallystick.terminal.console.LocalPath;
+import org.tallystick.base.PathSyntax;
 
 /**
  * Recognizes the syntax of shells, YAML, TOML and INI in values that would otherwise pass for a name. Each method returns the
@@ -59,7 +59,7 @@ final class ForeignSyntax {
             return "expected a path, but '" + text + "' reads as a switch. Remove it, or write ./" + text
                     + " if that name is meant";
         }
-        String remote = LocalPath.problemOfTarget(text);
+        String remote = PathSyntax.problemOfTarget(text);
         if (remote != null) {
             return remote;
         }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.tallystick.archive.backup.Backup;
+import org.tallystick.base.Phrases;
 import org.tallystick.terminal.console.VenueFolder;
-import org.tallystick.terminal.desk.Wording;
 
 /**
  * Lists the backups, seals and SQL files that a cluster or a venue has had, in a file of its directory. Without that list, a
@@ -63,8 +63,8 @@ public final class KnownStores {
         if (has(before) && !Backup.isOne(before) && !Backup.isOne(backup)) {
             throw new IllegalStateException("the backup in " + before + " is missing, so nothing was started. Mount its"
                     + " disk, or put a copy of it into " + backup + ". To begin a new one instead, run: tally backup"
-                    + " create --new --cluster " + Wording.quoted(cluster.toString()) + " --to "
-                    + Wording.quoted(backup.toString()));
+                    + " create --new --cluster " + Phrases.quoted(cluster.toString()) + " --to "
+                    + Phrases.quoted(backup.toString()));
         }
     }
 

@@ -7,10 +7,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.StreamSupport;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.console.CommandTree;
 import org.tallystick.terminal.console.ExitCodes;
@@ -19,7 +16,7 @@ import org.tallystick.terminal.desk.Desks;
 import picocli.CommandLine;
 
 /** Runs other {@code tally} commands for a venue, in this process and over shared connections. */
-final class OperatorDesk implements AutoCloseable {
+final class OperatorDesk implements TallyCommands {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final CommandTree commands;
@@ -70,13 +67,28 @@ final class OperatorDesk implements AutoCloseable {
         return execute(commands, desks, words);
     }
 
-    /** Runs a command on all shards, and returns its result or throws its failure. */
-    JsonNode ask(String command, String... arguments) throws IOException {
+    @Override
+    public String mainClass() {
+        return commands.mainClass();
+    }
+
+    @Override
+    public Path operatorKey() {
+        return key;
+    }
+
+    @Override
+    public void checkFile(Venue venue) throws IOException {
+        new ValueChecks(venue, commands).checkFile();
+    }
+
+    @Override
+    public JsonNode ask(String command, String... arguments) throws IOException {
         return JSON.readTree(send(command, arguments).orThrow());
     }
 
-    /** Runs a command that adds something. Returns false if the exchange rejected it as a duplicate. */
-    boolean add(String command, String... arguments) throws IOException {
+    @Override
+    public boolean add(String command, String... arguments) throws IOException {
         Printed printed = send(command, arguments);
         if (RejectReason.DUPLICATE_ID
                 .name()
@@ -85,20 +97,6 @@ final class OperatorDesk implements AutoCloseable {
         }
         printed.orThrow();
         return true;
-    }
-
-    /** The rows of a list that have this value in a field. */
-    static List<JsonNode> where(Iterable<JsonNode> rows, String field, String value) {
-        return StreamSupport.stream(rows.spliterator(), false)
-                .filter(row -> row.path(field).asText().equals(value))
-                .toList();
-    }
-
-    /** Whether a participant or key has exactly these roles, which are separated by commas. */
-    static boolean hasRoles(JsonNode row, String roles) {
-        Set<String> found = new HashSet<>();
-        row.path("roles").forEach(role -> found.add(role.asText()));
-        return found.equals(Set.of(roles.split(",")));
     }
 
     @Override

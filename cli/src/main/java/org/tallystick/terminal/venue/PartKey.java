@@ -2,8 +2,8 @@ package org.tallystick.terminal.venue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.tallystick.base.Phrases;
 import org.tallystick.terminal.console.VenueFolder;
-import org.tallystick.terminal.desk.Wording;
 
 /** The keys of a venue's parts. Each has a participant of its own, and the least roles that do the job. */
 enum PartKey {
@@ -37,6 +37,6 @@ enum PartKey {
     }
 
     Path file(Path venue) {
-        return venue.resolve(FOLDER).resolve(Wording.word(this) + ".key");
+        return venue.resolve(FOLDER).resolve(Phrases.word(this) + ".key");
     }
 }

@@ -1,6 +1,6 @@
 package org.tallystick.terminal.venue;
 
-import org.tallystick.terminal.desk.Wording;
+import org.tallystick.base.Phrases;
 
 /** The kinds of process in a venue. */
 enum PartKind {
@@ -46,6 +46,6 @@ enum PartKind {
 
     @Override
     public String toString() {
-        return Wording.word(this);
+        return Phrases.word(this);
     }
 }

@@ -11,11 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.tallystick.base.Failures;
 import org.tallystick.gateway.common.Probes;
 import org.tallystick.node.metrics.PageClient;
 import org.tallystick.node.metrics.PageServer;
-import org.tallystick.terminal.console.Failures;
-import org.tallystick.terminal.console.MetricsPages;
 
 /** Reads the probes and metrics that a part serves. */
 record PartProbe(String host, int port) {
@@ -34,7 +33,7 @@ record PartProbe(String host, int port) {
     /** None from an older build, which lacks the page. */
     List<String> warnings() {
         try {
-            return read(MetricsPages.WARNINGS).lines().toList();
+            return read(Probes.WARNINGS).lines().toList();
         } catch (IOException e) {
             return List.of();
         }
@@ -55,7 +54,7 @@ record PartProbe(String host, int port) {
     /** The first line of a sealer's checkpoint; empty if it has none, or does not answer. */
     Optional<String> origin() {
         try {
-            return read(MetricsPages.CHECKPOINT).lines().findFirst();
+            return read(Probes.CHECKPOINT).lines().findFirst();
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.tallystick.terminal.console.ExitCodes;
-import org.tallystick.terminal.console.Failures;
+import org.tallystick.base.Failures;
 
 /** The only reader of {@code secrets.env}, for {@code venue up} and for the units. No message repeats a value. */
 final class SecretsFile {
     /** Names the file to the launcher. */
     static final String VARIABLE = "TALLY_SECRETS";
 
+    private static final int WRONG_USAGE = 2;
     private static final Pattern NAME = Pattern.compile("(?:export\\s+)?([A-Za-z_]\\w*)");
 
     /** Lines in which a shell or systemd would see an escape, a variable or quoting. */
@@ -59,7 +59,7 @@ final class SecretsFile {
             System.out.flush();
         } catch (IOException | IllegalArgumentException e) {
             System.err.println("tally: " + Failures.messageOf(e));
-            System.exit(ExitCodes.WRONG_USAGE);
+            System.exit(WRONG_USAGE);
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.tallystick.terminal.desk.Wording;
+import org.tallystick.base.Phrases;
 
 /** The user of a venue's units: its owner, or a system user in place of root. */
 final class UnitUser {
@@ -85,6 +85,6 @@ final class UnitUser {
     }
 
     private static String words(Collection<Path> paths) {
-        return paths.stream().map(path -> Wording.quoted(path.toString())).collect(Collectors.joining(" "));
+        return paths.stream().map(path -> Phrases.quoted(path.toString())).collect(Collectors.joining(" "));
     }
 }

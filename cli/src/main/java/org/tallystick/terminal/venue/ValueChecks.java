@@ -9,8 +9,15 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.tallystick.base.Failures;
+import org.tallystick.gateway.common.Tls;
 import org.tallystick.terminal.backup.SettingFiles;
 import org.tallystick.terminal.console.CommandTree;
+import org.tallystick.terminal.web.BinaryCommand;
+import org.tallystick.terminal.web.FixCommand;
+import org.tallystick.terminal.web.GatewayCommand;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.ParameterException;
@@ -62,6 +69,55 @@ final class ValueChecks {
         this.commands = commands;
         file = venue.file;
         conf = file.conf;
+    }
+
+    /** Throws the first problem of the whole file, other than a port that is taken. */
+    void checkFile() throws IOException {
+        check(conf.values().keySet());
+        new VenueChecks(venue).checkWithoutSecrets();
+        if (venue.isSpread()) {
+            new VenueSecrets(venue).checkPresent();
+        }
+        Map<String, String> secrets = venue.secrets();
+        venue.checkedParts().stream()
+                .filter(part -> !part.isNode() && part.shard() <= 0)
+                .forEach(part -> checkCommand(part, secrets));
+    }
+
+    private void checkCommand(Part part, Map<String, String> secrets) {
+        String options = part.kind() + ".options";
+        boolean hasOptions = conf.line(options) > 0;
+        if (!hasOptions
+                && (!part.isGateway() || Part.LOOPBACK.equals(part.address().getHostString()))) {
+            return;
+        }
+        List<String> words = new ArrayList<>(part.arguments());
+        CommandLine command = commands.take(words);
+        try {
+            ParseResult parsed = command.parseArgs(words.toArray(String[]::new));
+            Path store = parsed.matchedOptionValue("--tls-keystore", null);
+            SSLContext tls = store == null
+                    ? null
+                    : Tls.readKeyStore(
+                            venue.folder.resolve(store), secrets.getOrDefault(VenueSecrets.TLS_PASSWORD, ""));
+            if (command.getCommand() instanceof GatewayCommand gateway) {
+                gateway.checkOptions(tls);
+            } else if (command.getCommand() instanceof FixCommand gateway) {
+                gateway.checkOptions(tls);
+            } else if (command.getCommand() instanceof BinaryCommand gateway) {
+                gateway.checkOptions(tls != null);
+            }
+        } catch (ParameterException e) {
+            throw conf.wrong(
+                    hasOptions ? options : part.kind().toString(),
+                    e.getMessage() + (hasOptions ? "" : ". Options go into " + options),
+                    e);
+        } catch (IllegalArgumentException | IllegalStateException | IOException e) {
+            throw conf.wrong(
+                    options,
+                    Failures.messageOf(e) + ". A key store's password is TALLY_TLS_PASSWORD in " + Venue.SECRETS,
+                    e);
+        }
     }
 
     /** Throws the first problem of these keys, and returns those of the others. */

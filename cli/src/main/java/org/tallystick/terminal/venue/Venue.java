@@ -17,7 +17,9 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.archive.backup.Backup;
@@ -346,5 +348,20 @@ final class Venue {
                 .map(part -> folder.resolve(part.values("--data").findFirst().orElse(VenueFolder.GATEWAYS))
                         .resolve(ServerCertificate.DEVELOPMENT_PEM)
                         .normalize());
+    }
+
+    /** The parts that have one of these names or kinds. Throws if a name matches none. */
+    List<Part> partsNamed(List<String> names) {
+        BiPredicate<Part, String> isNamed = (part, name) ->
+                List.of("all", part.name(), part.kind().toString()).contains(name);
+        for (String name : names) {
+            if (parts.stream().noneMatch(part -> isNamed.test(part, name))) {
+                throw new IllegalArgumentException("The venue has no part '" + name + "', only "
+                        + parts.stream().map(Part::name).collect(Collectors.joining(", ")));
+            }
+        }
+        return parts.stream()
+                .filter(part -> names.stream().anyMatch(name -> isNamed.test(part, name)))
+                .toList();
     }
 }

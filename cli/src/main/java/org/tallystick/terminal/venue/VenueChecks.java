@@ -17,26 +17,17 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.table.ExportException;
+import org.tallystick.base.Failures;
+import org.tallystick.base.Phrases;
 import org.tallystick.embedded.ShardFile;
-import org.tallystick.gateway.common.Tls;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.local.ClusterResize;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.storage.Reseed;
-import org.tallystick.terminal.console.CommandTree;
-import org.tallystick.terminal.console.Failures;
-import org.tallystick.terminal.desk.Wording;
-import org.tallystick.terminal.web.BinaryCommand;
-import org.tallystick.terminal.web.FixCommand;
-import org.tallystick.terminal.web.GatewayCommand;
-import picocli.CommandLine;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
 
 /** What can be found wrong with a venue file before anything is changed. */
 final class VenueChecks {
@@ -48,19 +39,6 @@ final class VenueChecks {
         this.venue = venue;
         file = venue.file;
         conf = file.conf;
-    }
-
-    /** All but whether the ports are free. */
-    void checkFile(CommandTree commands) throws IOException {
-        new ValueChecks(venue, commands).check(conf.values().keySet());
-        checkWithoutSecrets();
-        if (venue.isSpread()) {
-            new VenueSecrets(venue).checkPresent();
-        }
-        Map<String, String> secrets = venue.secrets();
-        venue.checkedParts().stream()
-                .filter(part -> !part.isNode() && part.shard() <= 0)
-                .forEach(part -> checkOptions(part, commands, secrets));
     }
 
     /** What is valid, but may be meant otherwise. */
@@ -127,7 +105,7 @@ final class VenueChecks {
                     VenueFile.NODES,
                     "the cluster has " + nodes
                             + ". Changing that interrupts trading, so it is a step of its own: run 'tally cluster resize --nodes "
-                            + file.nodes + " --dir " + Wording.quoted(venue.folder.toString())
+                            + file.nodes + " --dir " + Phrases.quoted(venue.folder.toString())
                             + "', and then 'tally venue up'");
             String durability = started.getProperty(VenueFile.DURABILITY, file.durability);
             conf.require(
@@ -242,42 +220,6 @@ final class VenueChecks {
                 Files.isDirectory(existing) && Files.isWritable(existing),
                 key,
                 existing + " is not a writable directory");
-    }
-
-    private void checkOptions(Part part, CommandTree commands, Map<String, String> secrets) {
-        String options = part.kind() + ".options";
-        boolean hasOptions = conf.line(options) > 0;
-        if (!hasOptions
-                && (!part.isGateway() || Part.LOOPBACK.equals(part.address().getHostString()))) {
-            return;
-        }
-        List<String> words = new ArrayList<>(part.arguments());
-        CommandLine command = commands.take(words);
-        try {
-            ParseResult parsed = command.parseArgs(words.toArray(String[]::new));
-            Path store = parsed.matchedOptionValue("--tls-keystore", null);
-            SSLContext tls = store == null
-                    ? null
-                    : Tls.readKeyStore(
-                            venue.folder.resolve(store), secrets.getOrDefault(VenueSecrets.TLS_PASSWORD, ""));
-            if (command.getCommand() instanceof GatewayCommand gateway) {
-                gateway.checkOptions(tls);
-            } else if (command.getCommand() instanceof FixCommand gateway) {
-                gateway.checkOptions(tls);
-            } else if (command.getCommand() instanceof BinaryCommand gateway) {
-                gateway.checkOptions(tls != null);
-            }
-        } catch (ParameterException e) {
-            throw conf.wrong(
-                    hasOptions ? options : part.kind().toString(),
-                    e.getMessage() + (hasOptions ? "" : ". Options go into " + options),
-                    e);
-        } catch (IllegalArgumentException | IllegalStateException | IOException e) {
-            throw conf.wrong(
-                    options,
-                    Failures.messageOf(e) + ". A key store's password is TALLY_TLS_PASSWORD in " + Venue.SECRETS,
-                    e);
-        }
     }
 
     /** The key that decides one of a part's sockets. */

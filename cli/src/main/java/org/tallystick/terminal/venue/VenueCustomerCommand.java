@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.tallystick.base.Phrases;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.gateway.fix.message.FixFields;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.JsonFields;
-import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -55,20 +55,20 @@ final class VenueCustomerCommand extends VenueJob {
         check(
                 Stream.of(PartKey.values()).map(PartKey::participant).noneMatch(name::equals),
                 name + " is reserved for a part of the venue");
-        return locked(() -> {
-            Venue venue = readApplied();
+        return directory().locked(this::warn, () -> {
+            Venue venue = directory().readApplied();
             operator.require(venue);
             if (!IntStream.range(0, venue.file.shards)
                     .allMatch(shard -> venue.cluster(shard)
                             .filter(cluster -> cluster.isSpread() || cluster.isAnyRunning())
                             .isPresent())) {
-                throw new IllegalStateException(
-                        "the venue or one of its shards is down; start it with " + command("up"));
+                throw new IllegalStateException("the venue or one of its shards is down; start it with "
+                        + directory().command("up"));
             }
             try (OperatorDesk desk = operator.desk(commands(), venue.folder)) {
                 boolean isNew = addTrader(desk);
                 boolean hasToken = !isNew
-                        && !OperatorDesk.where(desk.ask("gateway token list"), "participant", name)
+                        && !TallyCommands.where(desk.ask("gateway token list"), "participant", name)
                                 .isEmpty();
                 if (hasToken && venue.isSharded()) {
                     desk.ask("gateway token sync");
@@ -85,8 +85,8 @@ final class VenueCustomerCommand extends VenueJob {
     }
 
     private boolean addTrader(OperatorDesk desk) throws IOException {
-        List<JsonNode> known = OperatorDesk.where(desk.ask("participant list").path("participants"), "name", name);
-        if (!known.stream().allMatch(row -> OperatorDesk.hasRoles(row, "trader"))) {
+        List<JsonNode> known = TallyCommands.where(desk.ask("participant list").path("participants"), "name", name);
+        if (!known.stream().allMatch(row -> TallyCommands.hasRoles(row, "trader"))) {
             throw new IllegalStateException(
                     name + " exists, and is not just a trader, so the gateways do not represent it");
         }
@@ -113,14 +113,14 @@ final class VenueCustomerCommand extends VenueJob {
         String urls = Venue.url(gateways.get(0))
                 + gateways.stream().skip(1).map(part -> "," + part.reachedAt()).collect(Collectors.joining());
         String trust = venue.ownCertificate()
-                .map(file -> " --tls-ca " + Wording.quoted(file.toString()))
+                .map(file -> " --tls-ca " + Phrases.quoted(file.toString()))
                 .orElse("");
         String key = name + ".key";
         return List.of(
                 "  Binary  " + urls + ", with a key instead of the token:",
                 "    tally keys new " + key + " --participant " + name,
                 "    tally keys register " + key + " --participant " + name + " --cluster "
-                        + Wording.quoted(venue.folder.toString()),
+                        + Phrases.quoted(venue.folder.toString()),
                 "    tally shell --key " + key + " --gateway " + urls + trust
                         + (venue.isSharded() ? " --shard 0" : ""));
     }

@@ -44,16 +44,17 @@ final class VenueDownCommand extends VenueJob {
 
     @Override
     int run() throws IOException {
-        if (!Files.exists(folder().resolve(LOCK)) && !Files.exists(folder().resolve(Venue.APPLIED))) {
+        if (!Files.exists(directory().folder().resolve(VenueDirectory.LOCK))
+                && !Files.exists(directory().folder().resolve(Venue.APPLIED))) {
             report("The venue has never been started.");
             return ExitCodes.DONE;
         }
-        return locked(this::stop);
+        return directory().locked(this::warn, this::stop);
     }
 
     private int stop() throws IOException {
-        Venue venue = readApplied();
-        List<Part> parts = names.isEmpty() ? venue.parts : chosen(venue, names);
+        Venue venue = directory().readApplied();
+        List<Part> parts = names.isEmpty() ? venue.parts : venue.partsNamed(names);
         boolean isWhole = parts.equals(venue.parts);
         List<PartProcess> running = PartProcess.all(venue.folder);
         if (running.stream().anyMatch(PartProcess::isUnit)) {

@@ -48,7 +48,7 @@ final class VenueFirewallCommand extends VenueJob {
 
     @Override
     int run() throws IOException {
-        Venue venue = read();
+        Venue venue = directory().read();
         venue.file.conf.require(venue.isSpread(), VenueHosts.KEY, "on one machine, the private ports are on loopback");
         allowed.forEach(each -> check(
                 each.matches("(\\d{1,3}(\\.\\d{1,3}){3}|[\\p{XDigit}.]*:[\\p{XDigit}:.]+)(/\\d{1,3})?"),

@@ -70,13 +70,15 @@ final class VenueInitCommand extends VenueJob {
 
     @Override
     int run() throws IOException {
-        Path folder = namedFolder().toAbsolutePath().normalize();
-        Path path = namedFolder().resolve(VenueFolder.FILE);
+        Path folder = directory().named().toAbsolutePath().normalize();
+        Path path = directory().named().resolve(VenueFolder.FILE);
         if (Files.exists(path)) {
-            throw new IllegalStateException(path + " exists already. Edit it, and run " + command("up"));
+            throw new IllegalStateException(
+                    path + " exists already. Edit it, and run " + directory().command("up"));
         }
         if (Files.exists(folder.resolve(Venue.CLUSTER_FILE)) || Files.exists(folder.resolve(ShardFile.NAME))) {
-            throw new IllegalStateException(namedFolder() + " has a cluster already. Name a new directory with --dir");
+            throw new IllegalStateException(
+                    directory().named() + " has a cluster already. Name a new directory with --dir");
         }
         values.forEach(ConfFile::checkSetting);
         boolean isSpread = VenueHosts.areNamed(new ConfFile(path, text()));
@@ -93,7 +95,7 @@ final class VenueInitCommand extends VenueJob {
             new ValueChecks(venue, commands()).check(venue.file.conf.values().keySet());
             checks.checkWithoutSecrets();
         } else {
-            checks.checkFile(commands());
+            new ValueChecks(venue, commands()).checkFile();
         }
         checks.warnings().forEach(this::warn);
         boolean isNew = !Files.isDirectory(folder);
@@ -101,12 +103,16 @@ final class VenueInitCommand extends VenueJob {
         String content = isSpread ? createSecrets(venue, isNew) : text();
         Files.writeString(path, content, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
         if (isSpread) {
-            say("Wrote %s, and all keys. Copy %s to each host, and run %s there.", path, namedFolder(), command("up"));
+            say(
+                    "Wrote %s, and all keys. Copy %s to each host, and run %s there.",
+                    path, directory().named(), directory().command("up"));
             say(
                     "%s says which secrets a host needs, and %s prints its rules.",
-                    command("secrets"), command("firewall"));
+                    directory().command("secrets"), directory().command("firewall"));
         } else {
-            say("Wrote %s. Review it, and start the venue with %s.", path, command("up"));
+            say(
+                    "Wrote %s. Review it, and start the venue with %s.",
+                    path, directory().command("up"));
         }
         try {
             checks.checkPortsFree(List.of());
@@ -136,7 +142,7 @@ final class VenueInitCommand extends VenueJob {
         Venue complete = new Venue(
                 venue.folder, trusting(venue.file.conf, secrets.operatorKeys().get(0)));
         try {
-            new VenueChecks(complete).checkFile(commands());
+            new ValueChecks(complete, commands()).checkFile();
         } catch (IllegalArgumentException e) {
             (isFolderNew ? List.of(venue.folder) : created).forEach(path -> IoUtil.delete(path.toFile(), true));
             throw e;

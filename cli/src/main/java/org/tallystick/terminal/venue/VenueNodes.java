@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.function.Consumer;
@@ -27,7 +28,6 @@ import org.tallystick.node.local.Waiting;
 import org.tallystick.node.status.TakeoverWatch;
 import org.tallystick.terminal.backup.MarkCourier;
 import org.tallystick.terminal.console.VenueFolder;
-import org.tallystick.terminal.desk.Wording;
 
 /** Brings the clusters of a venue in line with its file, in the way of {@code cluster start} and {@code cluster restart}. */
 record VenueNodes(Venue venue, Duration timeout, Consumer<String> say) {
@@ -91,11 +91,8 @@ record VenueNodes(Venue venue, Duration timeout, Consumer<String> say) {
         VenueFile file = venue.file;
         LocalClusterConfig.Builder config = LocalClusterConfig.builder(venue.folder(shard))
                 .nodes(file.nodes)
-                .durability(Wording.value(Durability.class, VenueFile.DURABILITY, file.durability))
-                .threading(
-                        file.threading == null
-                                ? null
-                                : Wording.value(Threading.class, VenueFile.THREADING, file.threading))
+                .durability(Durability.valueOf(file.durability.toUpperCase(Locale.ROOT)))
+                .threading(file.threading == null ? null : Threading.valueOf(file.threading.toUpperCase(Locale.ROOT)))
                 .heap(file.heap(PartKind.NODE));
         venue.parts(PartKind.NODE).stream().limit(1).forEach(node -> config.jvmFlag(PartProcess.flag(venue, node)));
         venue.nodeFlags(shard).forEach(config::jvmFlag);

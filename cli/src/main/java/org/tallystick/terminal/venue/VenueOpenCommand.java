@@ -28,11 +28,14 @@ final class VenueOpenCommand extends VenueJob {
 
     @Override
     int run() throws IOException {
-        if (HostNote.read(folder()).isPresent()) {
-            operator.require(readApplied());
+        if (HostNote.read(directory().folder()).isPresent()) {
+            operator.require(directory().readApplied());
         }
-        List<String> words =
-                new ArrayList<>(List.of("cluster", "open", "--dir=" + folder(), "--key=" + operator.file(folder())));
+        List<String> words = new ArrayList<>(List.of(
+                "cluster",
+                "open",
+                "--dir=" + directory().folder(),
+                "--key=" + operator.file(directory().folder())));
         if (keepsOrders) {
             words.add("--keep-orders");
         }

@@ -19,6 +19,7 @@ import org.tallystick.archive.backup.BackupBranch;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.base.AtomicFile;
+import org.tallystick.base.Phrases;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalShards;
 import org.tallystick.terminal.backup.ClusterRestore;
@@ -29,7 +30,6 @@ import org.tallystick.terminal.backup.SettingFiles;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.VenueFolder;
-import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -88,7 +88,7 @@ final class VenueRestoreCommand extends VenueJob {
             checkAll(plans);
             if (!options.isDryRun) {
                 writeFile();
-                locked(this::restore);
+                directory().locked(this::warn, this::restore);
             }
         }
         for (RestorePlan plan : lost.keySet()) {
@@ -96,7 +96,7 @@ final class VenueRestoreCommand extends VenueJob {
         }
         sayAll(notes);
         if (!options.isDryRun) {
-            String dir = Wording.quoted(namedFolder().toString());
+            String dir = Phrases.quoted(directory().named().toString());
             if (venue.isSpread()) {
                 report("first: run the same command on the other nodes' hosts, from the same copy of the backup");
             }
@@ -145,15 +145,16 @@ final class VenueRestoreCommand extends VenueJob {
 
     /** A file that is in place counts, and else the newest in the backups. */
     private void readVenue(List<RestorePlan> plans) throws IOException {
-        Path folder = Files.exists(namedFolder())
-                ? namedFolder().toRealPath()
-                : namedFolder().toAbsolutePath().normalize();
+        Path folder = Files.exists(directory().named())
+                ? directory().named().toRealPath()
+                : directory().named().toAbsolutePath().normalize();
         Path file = folder.resolve(VenueFolder.FILE);
         RestorePlan newest = Collections.max(plans, Comparator.comparing(plan -> plan.backup.createdAt()));
         saved = newest.saved;
         byte[] text = saved.files.get(VenueFolder.FILE);
         if (text == null && Files.notExists(file)) {
-            throw new IllegalStateException(from + " has no " + VenueFolder.FILE + ". Write one with " + command("init")
+            throw new IllegalStateException(from + " has no " + VenueFolder.FILE + ". Write one with "
+                    + directory().command("init")
                     + ", and repeat this command; or restore a plain cluster with 'tally backup restore'");
         }
         ConfFile before =
@@ -174,7 +175,7 @@ final class VenueRestoreCommand extends VenueJob {
                 venue.runsHere(PartKind.NODE),
                 venue.host
                         + " runs no node. Restore the nodes' hosts, copy the venue's files from one of them, and run "
-                        + command("up"));
+                        + directory().command("up"));
         notes.addAll(venue.file.changesSince(new VenueFile(before)));
         Path inPlace = new VenueKeys(venue).folder();
         keys = options.keys == null && Files.exists(inPlace.resolve(LocalCluster.DEVELOPMENT_KEY))
@@ -224,7 +225,7 @@ final class VenueRestoreCommand extends VenueJob {
             if (plan.shard >= venue.file.shards || plan.saved.isShard() && !venue.isSharded()) {
                 throw new IllegalStateException(
                         plan.backup.name() + " is a backup of shard " + plan.shard + " of several, and the venue has "
-                                + Wording.count(venue.file.shards, "shard") + ". Nothing was written");
+                                + Phrases.count(venue.file.shards, "shard") + ". Nothing was written");
             }
             ClusterRestore restore = new ClusterRestore(plan, venue.folder(plan.shard), venue.isSharded());
             if (venue.isSpread()) {
@@ -334,7 +335,7 @@ final class VenueRestoreCommand extends VenueJob {
                         || lost.keySet().stream().anyMatch(plan -> plan.shard == part.shard()))
                 .map(Part::name)
                 .toList();
-        List<PartProcess> running = PartProcess.all(folder()).stream()
+        List<PartProcess> running = PartProcess.all(directory().folder()).stream()
                 .filter(each -> names.contains(each.name()))
                 .toList();
         if (running.stream().anyMatch(PartProcess::isUnit)) {

@@ -41,7 +41,7 @@ final class VenueSecretsCommand extends VenueJob {
 
     @Override
     int run() throws IOException {
-        Venue venue = read();
+        Venue venue = directory().read();
         venue.file.conf.require(venue.isSpread(), VenueHosts.KEY, "on one machine, 'up' creates and uses all secrets");
         host = host == null ? null : Addresses.bracketed(host);
         check(host == null || !creates, "Give HOST or --create, not both");
@@ -49,7 +49,7 @@ final class VenueSecretsCommand extends VenueJob {
                 host == null || venue.file.hosts.all().contains(host),
                 host + " is not one of the hosts " + String.join(", ", venue.file.hosts.all()));
         if (creates) {
-            return locked(() -> create(venue));
+            return directory().locked(this::warn, () -> create(venue));
         }
         SortedMap<Path, List<String>> needs = new VenueSecrets(venue).hostsByFile();
         if (host == null) {
@@ -94,7 +94,7 @@ final class VenueSecretsCommand extends VenueJob {
         report(
                 created.isEmpty()
                         ? "No secret is missing."
-                        : "Copy them to the hosts, and run " + command("up") + " on each.");
+                        : "Copy them to the hosts, and run " + directory().command("up") + " on each.");
         return ExitCodes.DONE;
     }
 

@@ -19,23 +19,23 @@ import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.terminal.backup.SettingFiles;
-import org.tallystick.terminal.console.ConnectionOptions;
 
 /** Gives the exchange the participants, keys and first instruments of a venue. Every step can be interrupted and repeated. */
 final class VenueSetup {
     /** Keys of other clients are the operator's own, and are left alone. */
     private static final String CLIENT = "venue";
 
+    private static final String OPERATOR = "OPERATOR";
     private static final String PUBLIC_KEY = "publicKey";
     private static final String STATE = "state";
 
     private final Venue venue;
-    private final OperatorDesk desk;
+    private final TallyCommands desk;
     private final Consumer<String> say;
     private final JsonNode participants;
     private final JsonNode keys;
 
-    VenueSetup(Venue venue, OperatorDesk desk, Consumer<String> say) throws IOException {
+    VenueSetup(Venue venue, TallyCommands desk, Consumer<String> say) throws IOException {
         this.venue = venue;
         this.desk = desk;
         this.say = say;
@@ -76,8 +76,8 @@ final class VenueSetup {
                 notes.size() == venue.file.hosts.all().size() && notes.stream().allMatch(own::hasSameFile);
         for (PartKey key : PartKey.values()) {
             boolean isUsed = venue.allParts.stream().anyMatch(part -> part.key() == key);
-            List<JsonNode> known = OperatorDesk.where(keys, PUBLIC_KEY, own.publicKey(key));
-            if (isUsed && !OperatorDesk.where(known, STATE, "revoked").isEmpty()) {
+            List<JsonNode> known = TallyCommands.where(keys, PUBLIC_KEY, own.publicKey(key));
+            if (isUsed && !TallyCommands.where(known, STATE, "revoked").isEmpty()) {
                 throw new IllegalArgumentException(
                         key.file(venue.folder) + " is revoked. Delete it. " + VenueSecrets.HOW_TO_CREATE);
             }
@@ -100,16 +100,12 @@ final class VenueSetup {
             return;
         }
         VerifyingKey key = VerifyingKey.read(file);
-        List<JsonNode> known = OperatorDesk.where(keys, PUBLIC_KEY, key.hex());
-        if (OperatorDesk.where(known, STATE, "revoked").isEmpty()
-                && OperatorDesk.where(known, STATE, "live").stream().noneMatch(this::isOnAllShards)) {
+        List<JsonNode> known = TallyCommands.where(keys, PUBLIC_KEY, key.hex());
+        if (TallyCommands.where(known, STATE, "revoked").isEmpty()
+                && TallyCommands.where(known, STATE, "live").stream().noneMatch(this::isOnAllShards)) {
             // A client has at most two keys, and each restore without the old keys brings a new one.
             boolean isFull =
-                    OperatorDesk.where(
-                                            OperatorDesk.where(keys, "participant", ConnectionOptions.OPERATOR),
-                                            STATE,
-                                            "live")
-                                    .stream()
+                    TallyCommands.where(TallyCommands.where(keys, "participant", OPERATOR), STATE, "live").stream()
                                     .filter(row ->
                                             CLIENT.equals(row.path("client").asText()) && !known.contains(row))
                                     .count()
@@ -117,7 +113,7 @@ final class VenueSetup {
             desk.ask(
                     "keys register",
                     key.hex(),
-                    "--participant=" + ConnectionOptions.OPERATOR,
+                    "--participant=" + OPERATOR,
                     "--client=" + CLIENT + (isFull ? "-" + key.fingerprint() : ""),
                     KeyRole.of(KeyRole.ALL).stream()
                             .map(KeyRole::toString)
@@ -130,8 +126,8 @@ final class VenueSetup {
     }
 
     private void addParticipant(PartKey key) throws IOException {
-        List<JsonNode> known = OperatorDesk.where(participants, "name", key.participant());
-        if (!known.stream().allMatch(row -> OperatorDesk.hasRoles(row, key.participantRoles))) {
+        List<JsonNode> known = TallyCommands.where(participants, "name", key.participant());
+        if (!known.stream().allMatch(row -> TallyCommands.hasRoles(row, key.participantRoles))) {
             throw new IllegalStateException("the participant " + key.participant() + " must have exactly the roles "
                     + key.participantRoles + "; see 'tally participant list'");
         }
@@ -143,10 +139,10 @@ final class VenueSetup {
     private boolean register(PartKey key) throws IOException {
         Path file = key.file(venue.folder);
         List<JsonNode> known = Files.exists(file)
-                ? OperatorDesk.where(
+                ? TallyCommands.where(
                         keys, PUBLIC_KEY, ClientKey.read(file).publicKey().hex())
                 : List.of();
-        if (!Files.exists(file) || !OperatorDesk.where(known, STATE, "revoked").isEmpty()) {
+        if (!Files.exists(file) || !TallyCommands.where(known, STATE, "revoked").isEmpty()) {
             AtomicFile.ownerOnly(file)
                     .forced()
                     .write(ClientKey.generate(key.participant()).pem().getBytes(StandardCharsets.US_ASCII));
@@ -160,7 +156,7 @@ final class VenueSetup {
 
     private void registerUnlessKnown(PartKey key, List<JsonNode> known) throws IOException {
         Path file = key.file(venue.folder);
-        if (known.stream().noneMatch(row -> isOnAllShards(row) && OperatorDesk.hasRoles(row, key.roles))) {
+        if (known.stream().noneMatch(row -> isOnAllShards(row) && TallyCommands.hasRoles(row, key.roles))) {
             desk.ask(
                     "keys register",
                     file.toString(),
@@ -173,7 +169,7 @@ final class VenueSetup {
 
     private void revokeAllBut(PartKey key, List<String> kept) throws IOException {
         for (JsonNode row :
-                OperatorDesk.where(OperatorDesk.where(keys, "participant", key.participant()), STATE, "live")) {
+                TallyCommands.where(TallyCommands.where(keys, "participant", key.participant()), STATE, "live")) {
             if (CLIENT.equals(row.path("client").asText())
                     && !kept.contains(row.path(PUBLIC_KEY).asText())) {
                 desk.ask("keys revoke", row.path(PUBLIC_KEY).asText());

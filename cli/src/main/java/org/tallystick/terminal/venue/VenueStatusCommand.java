@@ -13,13 +13,13 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.tallystick.archive.internal.TextTable;
+import org.tallystick.base.Phrases;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.terminal.cluster.ProtectionStatus;
 import org.tallystick.terminal.console.CatchUpStatus;
 import org.tallystick.terminal.console.ClockStatus;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.SiteStatus;
-import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -46,7 +46,7 @@ final class VenueStatusCommand extends VenueJob {
 
     @Override
     int run() throws IOException {
-        Venue venue = readApplied();
+        Venue venue = directory().readApplied();
         CompletableFuture<Map<String, HostNote>> notes = OtherHosts.ask(new OtherHosts(venue)::notes);
         VenueWatch watch = new VenueWatch(venue);
         List<PartStatus> parts = watch.all();
@@ -87,12 +87,14 @@ final class VenueStatusCommand extends VenueJob {
                         "The venue is %s%s.",
                         state, isDown || troubled.isEmpty() ? "" : ": " + String.join(", ", troubled));
             }
-            Stream.ofNullable(adviceOn(watch.site)).forEach(this::report);
+            Stream.ofNullable(directory().adviceOn(watch.site)).forEach(this::report);
         }
         try {
-            read().file
+            directory()
+                    .read()
+                    .file
                     .changesSince(venue.file)
-                    .forEach(change -> warn(change + "; " + command("up") + " applies that"));
+                    .forEach(change -> warn(change + "; " + directory().command("up") + " applies that"));
         } catch (IllegalArgumentException e) {
             warn(e.getMessage());
         }
@@ -144,7 +146,7 @@ final class VenueStatusCommand extends VenueJob {
     private static ObjectNode json(Venue venue, VenueWatch watch, String state, List<PartStatus> parts) {
         ObjectNode all =
                 JsonNodeFactory.instance.objectNode().put("state", state).put("directory", venue.folder.toString());
-        all.put("siteState", PartStatus.DOWN.equals(state) ? null : Wording.word(watch.site));
+        all.put("siteState", PartStatus.DOWN.equals(state) ? null : Phrases.word(watch.site));
         ArrayNode rows = all.putArray("parts");
         for (PartStatus each : parts) {
             Part part = each.part();

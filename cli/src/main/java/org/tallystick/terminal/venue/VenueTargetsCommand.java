@@ -39,7 +39,7 @@ final class VenueTargetsCommand extends VenueJob {
         check(
                 host == null || host.matches(VenueFile.HOST),
                 "--host " + host + ": expected a name or an address, without a port");
-        Venue venue = readApplied();
+        Venue venue = directory().readApplied();
         check(host == null || !venue.isSpread(), "--host: the venue file names its hosts");
         String reached = host != null || venue.isSpread() ? host : ownHost(venue.file);
         ArrayNode groups = JsonNodeFactory.instance.arrayNode();
@@ -57,7 +57,7 @@ final class VenueTargetsCommand extends VenueJob {
         sayAll(groups.toPrettyString().lines().toList());
         if (!venue.file.hasOpenMetrics()) {
             warn("only this machine can scrape these. For another, set 'metrics' in the venue file, and run "
-                    + command("up"));
+                    + directory().command("up"));
         }
         return ExitCodes.DONE;
     }

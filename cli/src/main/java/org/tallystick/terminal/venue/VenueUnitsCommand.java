@@ -118,11 +118,11 @@ final class VenueUnitsCommand extends VenueJob {
     @Override
     int run() throws IOException {
         check(name.matches("\\w[\\w-]{0,63}"), "--name " + name + ": expected letters, digits, - and _");
-        Venue venue = read();
+        Venue venue = directory().read();
         venue.requireHost();
         checkPrintable(launcher.toAbsolutePath().toString());
         VenueChecks checks = new VenueChecks(venue);
-        checks.checkFile(commands());
+        new ValueChecks(venue, commands()).checkFile();
         UnitUser user = new UnitUser(
                 venue, Files.getOwner(PartKey.ownerFile(venue.folder)).getName());
         Map<String, String> units = new LinkedHashMap<>();
@@ -144,8 +144,9 @@ final class VenueUnitsCommand extends VenueJob {
             }
         }
         if (!Files.exists(venue.folder.resolve(Venue.APPLIED))
-                || !venue.file.changesSince(readApplied().file).isEmpty()) {
-            warn("run " + command("up") + " before you start these units: it writes the nodes' settings and the keys");
+                || !venue.file.changesSince(directory().readApplied().file).isEmpty()) {
+            warn("run " + directory().command("up")
+                    + " before you start these units: it writes the nodes' settings and the keys");
         }
         checks.warnings().forEach(this::warn);
         List<String> preparations = user.preparations(programs());

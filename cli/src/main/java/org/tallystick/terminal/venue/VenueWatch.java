@@ -20,17 +20,17 @@ import java.util.stream.Stream;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.store.RowStore;
+import org.tallystick.base.Phrases;
 import org.tallystick.codecs.types.SiteState;
 import org.tallystick.gateway.common.DiskSpace;
+import org.tallystick.gateway.common.Probes;
 import org.tallystick.node.Member;
 import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.status.CapacityLimit;
 import org.tallystick.node.status.RemoteCluster;
-import org.tallystick.terminal.console.MetricsPages;
 import org.tallystick.terminal.console.VenueFolder;
-import org.tallystick.terminal.desk.Wording;
 
 /** Compares each part of a venue with what the leaders had when this was created. */
 final class VenueWatch {
@@ -113,7 +113,7 @@ final class VenueWatch {
                         ? leaderless.stream()
                                 .map(String::valueOf)
                                 .collect(Collectors.joining(", ", "no leader in shard ", ""))
-                        : MetricsPages.NO_LEADER;
+                        : Probes.NO_LEADER;
         // A part notices this only after a timeout. A backup can still copy what the nodes have.
         if (obstacle == null
                 && part.kind() != PartKind.BACKUP
@@ -287,7 +287,7 @@ final class VenueWatch {
         ClusterStatus cluster = clusters.get(part.shard()).orElseThrow();
         String obstacle = node.id() < cluster.nodes().size() && cluster.takesPart(node.id()) || isUpWithoutDetails(node)
                 ? venue.probe(part).obstacle()
-                : node.state() == NodeStatus.State.UP ? "it has no leader" : Wording.word(node.state());
+                : node.state() == NodeStatus.State.UP ? "it has no leader" : Phrases.word(node.state());
         String state = site == SiteState.RETIRED ? PartStatus.RETIRED : PartStatus.UP;
         return new PartStatus(
                 part,
@@ -299,7 +299,7 @@ final class VenueWatch {
                 isHere ? freeBytes(disk(part)) : reportedFreeBytes(part),
                 null,
                 note(Stream.of(
-                        obstacle == null ? Wording.word(node.role()) : obstacle,
+                        obstacle == null ? Phrases.word(node.role()) : obstacle,
                         node.warning(),
                         obstacle == null && node.isLeading() ? stalePrices(part) : null)));
     }
@@ -336,7 +336,7 @@ final class VenueWatch {
                 .metrics()
                 .getOrDefault("derivatives_stale{member=\"" + leader.index() + "\"}", 0.0)
                 .longValue();
-        return stale > 0 ? Wording.count(stale, "derivative") + " without a current price: check the price feed" : null;
+        return stale > 0 ? Phrases.count(stale, "derivative") + " without a current price: check the price feed" : null;
     }
 
     private Long lagEvents(Part part, Map<String, Double> metrics) {

@@ -20,6 +20,7 @@ import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.embedded.RemoteShards;
 import org.tallystick.gateway.binary.BinaryConfig;
 import org.tallystick.gateway.binary.BinaryGateway;
+import org.tallystick.gateway.common.Probes;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.Tls;
 import org.tallystick.node.status.LeaderProbe;
@@ -159,7 +160,7 @@ public final class BinaryCommand extends TallyCommand {
                 new BinaryConfig(exchanges, address, certificate, maxClients, BinaryConfig.TIMEOUT, this::log))) {
             pages.metrics(gateway::metrics);
             SlowCheck<Boolean> lacksLeaders = leaderCheck(exchanges, gateway);
-            pages.shows(certificate).readiness(() -> lacksLeaders.get() ? MetricsPages.NO_LEADER : gateway.obstacle());
+            pages.shows(certificate).readiness(() -> lacksLeaders.get() ? Probes.NO_LEADER : gateway.obstacle());
             pages.liveness(gateway::stall);
             say("Binary       %s", gateway.url());
             say("Ctrl-C stops the gateway.");

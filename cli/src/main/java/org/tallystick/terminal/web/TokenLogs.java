@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.CloseHelper;
+import org.tallystick.base.Failures;
 import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.RequestOutcome;
@@ -29,7 +30,6 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.embedded.RemoteShards;
 import org.tallystick.terminal.console.ConnectionOptions;
-import org.tallystick.terminal.console.Failures;
 
 /** The logs that keep tokens: that of one cluster, or those of all shards. They are asked side by side. */
 final class TokenLogs implements AutoCloseable {

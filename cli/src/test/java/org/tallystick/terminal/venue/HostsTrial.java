@@ -162,7 +162,7 @@ public final class HostsTrial {
     private String leader() {
         JsonNode parts =
                 machines.quietly(FIRST, "tally venue status --json").json().path("parts");
-        return OperatorDesk.where(parts, "note", "leader").get(0).path("host").asText();
+        return TallyCommands.where(parts, "note", "leader").get(0).path("host").asText();
     }
 
     private void lose(String lost) {
@@ -192,7 +192,7 @@ public final class HostsTrial {
 
         Typed status = machines.quietly(others.get(0), "tally venue status --json");
         assertEquals(0, status.json().path("warnings").size(), status::toString);
-        assertTrue(OperatorDesk.where(status.json().path("parts"), "host", lost).stream()
+        assertTrue(TallyCommands.where(status.json().path("parts"), "host", lost).stream()
                 .allMatch(part -> PartStatus.UNKNOWN.equals(part.path("state").asText())));
         machines.on(others.get(0), UP + " --restart node").fails(1, "nothing was changed", lost);
     }

@@ -59,7 +59,7 @@ final class VenueLifeTest {
     }
 
     private JsonNode status(String part) {
-        return OperatorDesk.where(tally("venue status --json").json().path("parts"), "name", part)
+        return TallyCommands.where(tally("venue status --json").json().path("parts"), "name", part)
                 .get(0);
     }
 

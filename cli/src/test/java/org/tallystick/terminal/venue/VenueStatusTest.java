@@ -200,7 +200,7 @@ final class VenueStatusTest {
     private List<JsonNode> status(List<String> names) {
         JsonNode all = tally("venue status --json").json().path("parts");
         return names.stream()
-                .map(name -> OperatorDesk.where(all, "name", name).get(0))
+                .map(name -> TallyCommands.where(all, "name", name).get(0))
                 .toList();
     }
 

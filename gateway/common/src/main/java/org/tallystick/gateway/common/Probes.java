@@ -12,6 +12,14 @@ public final class Probes {
     public static final String LIVE = "/live";
     public static final String READY = "/ready";
 
+    /** The page with a line for each problem that does not keep the process from serving yet. */
+    public static final String WARNINGS = "/warnings";
+
+    /** The page of a sealer with its newest checkpoint. */
+    public static final String CHECKPOINT = "/checkpoint";
+
+    public static final String NO_LEADER = "the exchange has no leader";
+
     private final List<Supplier<String>> conditions = new CopyOnWriteArrayList<>();
     private volatile Supplier<CompletableFuture<String>> obstacle;
     private volatile Supplier<String> stall = () -> null;

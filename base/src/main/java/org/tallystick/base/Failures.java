@@ -1,4 +1,4 @@
-package org.tallystick.terminal.console;
+package org.tallystick.base;
 
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
