@@ -27,6 +27,7 @@
     <module>archive-tools/store</module>
     <module>archive-tools</module>
     <module>gateway</module>
+    <module>venue</module>
     <module>venue-simulator</module>
     <module>perf</module>
     <module>cli</module>
@@ -154,6 +155,11 @@
       <dependency>
         <groupId>org.tallystick</groupId>
         <artifactId>tallystick-gateway-common</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tallystick</groupId>
+        <artifactId>tallystick-venue</artifactId>
         <version>${project.version}</version>
       </dependency>
 

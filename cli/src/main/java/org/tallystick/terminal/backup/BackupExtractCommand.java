@@ -13,6 +13,7 @@ import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.LocalPath;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
+import org.tallystick.venue.SettingFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

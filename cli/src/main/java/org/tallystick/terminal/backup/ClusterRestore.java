@@ -40,6 +40,7 @@ import org.tallystick.node.local.LocalShards;
 import org.tallystick.node.storage.RestorePoint;
 import org.tallystick.node.storage.StorageException;
 import org.tallystick.terminal.desk.Wording;
+import org.tallystick.venue.SettingFiles;
 
 /**
  * Restores a cluster's directory: keys, settings, seal, tokens, and last the nodes. It adds only what is missing, so it can be

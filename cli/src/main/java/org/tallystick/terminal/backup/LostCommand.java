@@ -36,7 +36,7 @@ import org.tallystick.node.storage.StorageException;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TallyCommand;
-import org.tallystick.terminal.console.VenueFolder;
+import org.tallystick.venue.VenueFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -21,6 +21,7 @@ import org.tallystick.node.SettingsNote;
 import org.tallystick.node.StoredThreading;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.local.LocalCluster;
+import org.tallystick.venue.SettingFiles;
 
 /** How the cluster of a backup was run, in the keys of {@code cluster.properties}, and what would be weaker than that. */
 public final class SavedSettings {

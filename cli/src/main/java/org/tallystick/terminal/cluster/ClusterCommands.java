@@ -28,7 +28,7 @@ import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Figures;
 import org.tallystick.terminal.console.NamedMembers;
 import org.tallystick.terminal.console.TallyCommand;
-import org.tallystick.terminal.console.VenueFolder;
+import org.tallystick.venue.VenueFolder;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

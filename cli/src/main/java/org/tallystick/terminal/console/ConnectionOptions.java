@@ -27,6 +27,7 @@ import org.tallystick.embedded.RemoteShards;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.Member;
 import org.tallystick.node.local.LocalCluster;
+import org.tallystick.venue.VenueFolder;
 import picocli.CommandLine.Option;
 
 /** Which exchange a command speaks to, and as whom. */

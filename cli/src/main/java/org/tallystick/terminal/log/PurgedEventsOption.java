@@ -16,8 +16,8 @@ import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.internal.EventRecord;
 import org.tallystick.node.storage.StorageException;
 import org.tallystick.terminal.console.SharedOptions;
-import org.tallystick.terminal.console.VenueFolder;
-import org.tallystick.terminal.venue.VenueBackup;
+import org.tallystick.venue.VenueBackup;
+import org.tallystick.venue.VenueFolder;
 import picocli.CommandLine.Option;
 
 /**

@@ -13,6 +13,8 @@ import org.tallystick.terminal.console.CommandTree;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.Desks;
+import org.tallystick.venue.TallyCommands;
+import org.tallystick.venue.Venue;
 import picocli.CommandLine;
 
 /** Runs other {@code tally} commands for a venue, in this process and over shared connections. */

@@ -6,6 +6,7 @@ import java.util.List;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.terminal.console.CommandTree;
 import org.tallystick.terminal.console.SharedOptions;
+import org.tallystick.venue.Venue;
 import picocli.CommandLine.Option;
 
 /** The key with which a command administers a venue; a mixin. */

@@ -16,6 +16,14 @@ import org.tallystick.node.driver.SharedMemory;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.Waiting;
 import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.venue.HostStart;
+import org.tallystick.venue.OtherHosts;
+import org.tallystick.venue.Part;
+import org.tallystick.venue.PartKind;
+import org.tallystick.venue.PartProcess;
+import org.tallystick.venue.Venue;
+import org.tallystick.venue.VenueDirectory;
+import org.tallystick.venue.VenueWatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import org.tallystick.base.SourceAddress;
 import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.venue.FirewallRules;
+import org.tallystick.venue.Venue;
+import org.tallystick.venue.VenueHosts;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

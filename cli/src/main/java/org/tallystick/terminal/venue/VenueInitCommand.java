@@ -16,7 +16,14 @@ import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.LocalShards;
 import org.tallystick.terminal.console.ExitCodes;
-import org.tallystick.terminal.console.VenueFolder;
+import org.tallystick.venue.ConfFile;
+import org.tallystick.venue.Venue;
+import org.tallystick.venue.VenueChecks;
+import org.tallystick.venue.VenueFile;
+import org.tallystick.venue.VenueFolder;
+import org.tallystick.venue.VenueHosts;
+import org.tallystick.venue.VenueKeys;
+import org.tallystick.venue.VenueSecrets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -6,7 +6,8 @@ import java.util.Objects;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TallyCommand;
-import org.tallystick.terminal.console.VenueFolder;
+import org.tallystick.venue.VenueDirectory;
+import org.tallystick.venue.VenueFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

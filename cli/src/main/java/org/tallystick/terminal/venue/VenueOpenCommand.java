@@ -3,6 +3,7 @@ package org.tallystick.terminal.venue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.tallystick.venue.HostNote;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

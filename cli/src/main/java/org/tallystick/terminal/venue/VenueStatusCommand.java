@@ -20,6 +20,13 @@ import org.tallystick.terminal.console.CatchUpStatus;
 import org.tallystick.terminal.console.ClockStatus;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.SiteStatus;
+import org.tallystick.venue.HostNote;
+import org.tallystick.venue.HostStart;
+import org.tallystick.venue.OtherHosts;
+import org.tallystick.venue.Part;
+import org.tallystick.venue.PartStatus;
+import org.tallystick.venue.Venue;
+import org.tallystick.venue.VenueWatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

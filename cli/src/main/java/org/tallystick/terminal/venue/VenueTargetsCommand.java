@@ -8,6 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.tallystick.base.Addresses;
 import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.venue.Part;
+import org.tallystick.venue.Venue;
+import org.tallystick.venue.VenueFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -17,6 +17,16 @@ import java.util.stream.Stream;
 import org.tallystick.archive.store.PostgresSettings;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.venue.Part;
+import org.tallystick.venue.PartFiles;
+import org.tallystick.venue.PartKey;
+import org.tallystick.venue.PartKind;
+import org.tallystick.venue.PartProcess;
+import org.tallystick.venue.Priorities;
+import org.tallystick.venue.SecretsFile;
+import org.tallystick.venue.UnitUser;
+import org.tallystick.venue.Venue;
+import org.tallystick.venue.VenueChecks;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

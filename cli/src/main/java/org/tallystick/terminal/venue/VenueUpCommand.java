@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.venue.HostStart;
+import org.tallystick.venue.Supervisor;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.node.local.LocalCluster;
-import org.tallystick.terminal.console.VenueFolder;
+import org.tallystick.venue.VenueFolder;
 
 /** The tour and the runbook: every command works in order, and prints what the page shows. */
 @Tag("process")

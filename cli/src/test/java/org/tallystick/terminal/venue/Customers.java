@@ -37,6 +37,7 @@ import org.tallystick.client.trading.TraderConfig;
 import org.tallystick.terminal.shell.Typed;
 import org.tallystick.terminal.web.StockFixClient;
 import org.tallystick.testing.Polling;
+import org.tallystick.venue.OtherHosts;
 import quickfix.ConfigError;
 import quickfix.field.Side;
 

@@ -18,6 +18,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.terminal.shell.Typed;
+import org.tallystick.venue.ConfFile;
+import org.tallystick.venue.FirewallRules;
+import org.tallystick.venue.HostNote;
+import org.tallystick.venue.OtherHosts;
+import org.tallystick.venue.PartKind;
+import org.tallystick.venue.Venue;
+import org.tallystick.venue.VenueChecks;
 
 /** What the commands make of a file with {@code hosts}. Any address may be real here, so no test runs {@code up}. */
 @Tag("process")

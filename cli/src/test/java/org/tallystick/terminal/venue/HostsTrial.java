@@ -21,6 +21,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.tallystick.terminal.shell.Typed;
 import org.tallystick.testing.Polling;
+import org.tallystick.venue.ConfFile;
+import org.tallystick.venue.PartStatus;
+import org.tallystick.venue.TallyCommands;
 
 /** The steps of {@link VenueHostsTest}, in a process with namespaces of its own. Times are printed, and never asserted. */
 public final class HostsTrial {

@@ -13,6 +13,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.backup.BackupWriter;
+import org.tallystick.venue.ConfFile;
+import org.tallystick.venue.KnownStores;
+import org.tallystick.venue.Venue;
 
 final class KnownStoresTest {
     @TempDir

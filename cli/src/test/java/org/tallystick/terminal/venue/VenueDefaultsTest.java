@@ -28,6 +28,7 @@ import org.tallystick.node.SettingsNote;
 import org.tallystick.terminal.shell.Typed;
 import org.tallystick.testing.Polling;
 import org.tallystick.testing.WebClient;
+import org.tallystick.venue.PartProcess;
 
 /** What protects a venue that is set up without any option. The last test stops it. */
 @Tag("process")

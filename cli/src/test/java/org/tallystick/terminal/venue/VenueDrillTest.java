@@ -46,6 +46,8 @@ import org.tallystick.node.local.Waiting;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.shell.Typed;
 import org.tallystick.testing.Polling;
+import org.tallystick.venue.PartProcess;
+import org.tallystick.venue.VenueFile;
 
 /** The drill of {@code docs/operating/backup.md}: a venue under load loses everything but its backup and its keys. */
 @Tag("process")

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.testing.Fuzzing;
+import org.tallystick.venue.ConfFile;
+import org.tallystick.venue.VenueFile;
 
 /** Any bytes as a venue file. {@code scripts/fuzz.sh} searches on. */
 class VenueFileFuzzTest {

@@ -25,6 +25,11 @@ import org.tallystick.node.local.TestPorts;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.log.PurgedEventsOption;
 import org.tallystick.terminal.shell.Typed;
+import org.tallystick.venue.ConfFile;
+import org.tallystick.venue.Part;
+import org.tallystick.venue.PartKind;
+import org.tallystick.venue.Venue;
+import org.tallystick.venue.VenueFile;
 
 /** What {@code init}, {@code units} and the checks of {@code up} make of a venue file. No process starts. */
 final class VenueFileTest {

@@ -29,6 +29,10 @@ import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalShards;
 import org.tallystick.terminal.shell.Typed;
 import org.tallystick.testing.Polling;
+import org.tallystick.venue.PartProcess;
+import org.tallystick.venue.TallyCommands;
+import org.tallystick.venue.Venue;
+import org.tallystick.venue.VenueFile;
 
 /** A venue through crashes and edits. {@code scripts/check-venue.sh} runs the default one from the archive. */
 @Tag("process")

@@ -34,6 +34,10 @@ import org.tallystick.testing.BinaryClient;
 import org.tallystick.testing.Polling;
 import org.tallystick.testing.TestCertificate;
 import org.tallystick.testing.WebClient;
+import org.tallystick.venue.PartStatus;
+import org.tallystick.venue.TallyCommands;
+import org.tallystick.venue.Venue;
+import org.tallystick.venue.VenueFile;
 
 /** What status and probes say of running parts that cannot serve, and that those recover without a restart. */
 @Tag("process")

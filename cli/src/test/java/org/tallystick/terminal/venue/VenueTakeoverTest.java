@@ -35,6 +35,9 @@ import org.tallystick.node.status.RemoteCluster;
 import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.shell.Typed;
 import org.tallystick.testing.Polling;
+import org.tallystick.venue.PartKey;
+import org.tallystick.venue.PartProcess;
+import org.tallystick.venue.VenueFile;
 
 /** The procedure of {@code docs/operating/takeover.md}, with an old site that returns. */
 @Tag("process")

@@ -26,6 +26,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.terminal.shell.Typed;
 import org.tallystick.testing.LauncherFlags;
 import org.tallystick.testing.TestJvm;
+import org.tallystick.venue.ConfFile;
+import org.tallystick.venue.Part;
+import org.tallystick.venue.PartKind;
+import org.tallystick.venue.Priorities;
+import org.tallystick.venue.SecretsFile;
+import org.tallystick.venue.UnitUser;
+import org.tallystick.venue.Venue;
 
 /** The sandbox, the user and the secrets of the systemd units. */
 final class VenueUnitsTest {

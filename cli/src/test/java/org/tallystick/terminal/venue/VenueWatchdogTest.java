@@ -29,6 +29,12 @@ import org.tallystick.terminal.Tally;
 import org.tallystick.terminal.shell.Typed;
 import org.tallystick.testing.Polling;
 import org.tallystick.testing.TestJvm;
+import org.tallystick.venue.ConfFile;
+import org.tallystick.venue.Part;
+import org.tallystick.venue.PartKind;
+import org.tallystick.venue.PartProbe;
+import org.tallystick.venue.Venue;
+import org.tallystick.venue.VenueFile;
 
 /** Real parts send keep-alives to a socket of this test, until a debugger suspends one of their threads. */
 @Tag("process")

@@ -1,0 +1,105 @@
+package org.tallystick.venue;
+
+import java.io.IOException;
+import java.nio.channels.ByteChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.tallystick.node.local.Waiting;
+
+/**
+ * The priorities of a venue's parts. A part that no order depends on has a tenth of a node's CPU weight, and the lowest
+ * priority for the disk that is still served. So it yields to trading, and advances even on a saturated machine.
+ *
+ * <p>An HTTP gateway has twice a node's weight. Its live market costs about as much as the leader does, so with
+ * an equal share of a saturated machine it could fall behind, and stop trading.
+ */
+public final class Priorities {
+    /** With the value {@code off}, {@code venue up} changes no priority. */
+    static final String VARIABLE = "TALLYSTICK_PRIORITIES";
+
+    private static final String NICE = "10";
+    private static final String HTTP_NICE = "-3";
+    private static final String DISK_LEVEL = "7";
+
+    /** The place of the nice value in {@code /proc/PID/stat}, counted from the program's name. */
+    private static final int NICE_AFTER_NAME = 17;
+
+    /** systemd gives each service a control group, whose default weights are 100. */
+    private static final String BACKGROUND_UNIT = """
+            CPUWeight=10
+            IOWeight=10
+            Nice=%s
+            IOSchedulingClass=best-effort
+            IOSchedulingPriority=%s
+            """.formatted(NICE, DISK_LEVEL);
+
+    /** Linux lets users other than root change one session's priority in 100 ms. */
+    private static final Duration TO_WRITE = Duration.ofMillis(500);
+
+    private Priorities() {}
+
+    /** The lines of a part's unit. */
+    public static String unitSettings(PartKind kind) {
+        if (kind == PartKind.HTTP) {
+            return "CPUWeight=200\n";
+        }
+        return kind.isBackground() ? BACKGROUND_UNIT : "";
+    }
+
+    /** Sets the priority of a process that leads its own session, as far as the system and the user have the means. */
+    public static void set(PartKind kind, ProcessHandle process) {
+        Path folder = Path.of("/proc", Long.toString(process.pid()));
+        String[] threads = folder.resolve("task").toFile().list();
+        List<String> ids = threads == null ? List.of(Long.toString(process.pid())) : List.of(threads);
+        // Linux divides the CPU among sessions before it looks at the nice value of a thread.
+        Path session = folder.resolve("autogroup");
+        // The history's writer lowers its own thread, which a later "up" must not undo.
+        if (kind == PartKind.HTTP && !HTTP_NICE.equals(niceOf(folder))) {
+            write(session, HTTP_NICE);
+            run(ids, "renice", HTTP_NICE, "-p");
+        } else if (kind.isBackground()) {
+            Waiting.until(TO_WRITE, () -> !Files.isWritable(session) || write(session, NICE));
+            run(ids, "renice", NICE, "-p");
+            run(ids, "ionice", "-c", "2", "-n", DISK_LEVEL, "-p");
+        }
+    }
+
+    /** The nice value of the process or thread that has this directory in {@code /proc}; empty if it is unknown. */
+    public static String niceOf(Path folder) {
+        try {
+            String stat = Files.readString(folder.resolve("stat"));
+            return stat.substring(stat.lastIndexOf(')')).split(" ")[NICE_AFTER_NAME];
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    /** Linux rejects a change that comes too soon with EAGAIN, on which {@code Files.write} throws an unchecked exception. */
+    private static boolean write(Path session, String nice) {
+        try (ByteChannel channel = Files.newByteChannel(session, StandardOpenOption.WRITE)) {
+            return channel.write(StandardCharsets.US_ASCII.encode(nice)) > 0;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static void run(List<String> ids, String... command) {
+        List<String> words = new ArrayList<>(List.of(command));
+        words.addAll(ids);
+        try {
+            new ProcessBuilder(words)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start()
+                    .onExit()
+                    .join();
+        } catch (IOException ignored) {
+            // The part runs without the program, at its usual priority.
+        }
+    }
+}
