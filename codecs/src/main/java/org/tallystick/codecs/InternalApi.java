@@ -6,10 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/**
- * Marks a type or method that is public only because Tallystick's own servers and tools need it. What a release had of it keeps
- * working, but new programs should not use it.
- */
+/** Marks a type or method that is public only because Tallystick's own servers and tools need it. Any release may change it. */
 @Documented
 @Retention(RetentionPolicy.CLASS)
 @Target({ElementType.TYPE, ElementType.METHOD})

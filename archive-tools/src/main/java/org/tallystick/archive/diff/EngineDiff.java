@@ -5,7 +5,6 @@ import org.tallystick.archive.replay.EntryText;
 import org.tallystick.archive.replay.FrameHandler;
 import org.tallystick.archive.replay.LogReplay;
 import org.tallystick.archive.source.JobProgress;
-import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.StorageException;
@@ -50,12 +49,6 @@ public final class EngineDiff {
             long behind = align(recorded, given, comparison, RunDiff.length(node), progress);
             return new Result(other.engine, behind, comparison.result(0));
         }
-    }
-
-    /** The same, for programs that were compiled with this signature. */
-    public static Result compare(NodeFolder node, String classPath, int maxExamples, JobProgress progress)
-            throws IOException {
-        return compare((NodeSource) node, classPath, maxExamples, progress);
     }
 
     /** The streams begin behind a snapshot, which knows the names. */

@@ -48,20 +48,6 @@ public record StoreExport(RowStore store, ExportOptions options, JobProgress pro
         }
     }
 
-    /** Follows running nodes, whose archives are {@code HOST:PORT}, up to an engine time or until it is stopped. */
-    public ExportResult live(List<ArchiveAddress> archives, long untilNs, BooleanSupplier isStopped) {
-        return live(archives, untilNs, isStopped, written -> {});
-    }
-
-    /** The same, and reports how far the store is after each write, on the writing thread. */
-    public ExportResult live(
-            List<ArchiveAddress> archives,
-            long untilNs,
-            BooleanSupplier isStopped,
-            Consumer<ExportCheckpoint> onWritten) {
-        return live(archives, null, untilNs, isStopped, onWritten);
-    }
-
     /** The same, and reads what the nodes have purged from a backup's directory, unless that is null. */
     public ExportResult live(
             List<ArchiveAddress> archives,

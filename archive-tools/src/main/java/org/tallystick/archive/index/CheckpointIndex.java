@@ -12,7 +12,6 @@ import org.tallystick.archive.index.Checkpoint.LogIdentity;
 import org.tallystick.archive.replay.LogReplay.SavedState;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
-import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.codecs.internal.ClockResetRules;
 import org.tallystick.node.storage.StorageException;
@@ -55,11 +54,6 @@ public final class CheckpointIndex {
             throw new StorageException(path + " has no place beside it: name a folder with --index");
         }
         return path.resolveSibling(path.getFileName() + ".index");
-    }
-
-    /** The same, for programs that were compiled with this signature. */
-    public static Path beside(NodeFolder node) {
-        return beside((NodeSource) node);
     }
 
     /** Opens an index, new or not. That of another log is refused if the user named the folder, and else replaced. */

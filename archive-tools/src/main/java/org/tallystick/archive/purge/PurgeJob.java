@@ -36,11 +36,6 @@ public record PurgeJob(RemoteExchange exchange, Path seal, KeptPart keep) {
                 : named;
     }
 
-    /** Returns what was removed, or would be. */
-    public PurgePlan run(Backup backup, boolean isDryRun, JobProgress progress) {
-        return run(backup, List.of(), consent -> {}, isDryRun, progress);
-    }
-
     /**
      * The same for a cluster with several backups.
      *

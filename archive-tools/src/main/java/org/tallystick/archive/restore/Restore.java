@@ -60,11 +60,6 @@ public final class Restore {
         }
     }
 
-    /** Restores a cluster that is not known to be a shard. */
-    public static void run(List<NodeConfig> members, RecordSpan span, JobProgress progress) throws IOException {
-        run(members, span, false, progress);
-    }
-
     /**
      * Restores an exchange that starts closed, until an operator opens it. No member can start before all have their copy:
      * empty members could elect a leader without data.

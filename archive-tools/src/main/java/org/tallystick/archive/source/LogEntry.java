@@ -74,10 +74,6 @@ public final class LogEntry {
         action = name;
     }
 
-    public void setRestore(long logPosition, long entryTimeNs, boolean isOfShard) {
-        setRestore(logPosition, entryTimeNs, isOfShard, Generations.PLAIN_RESTORE);
-    }
-
     void setRestore(long logPosition, long entryTimeNs, boolean isOfShard, long takeover) {
         set(Kind.RESTORE, logPosition, entryTimeNs, 0);
         isShard = isOfShard;

@@ -65,11 +65,6 @@ public final class NodeArchive implements NodeSource {
         this.driverFolder = new DeletedOnExit(new File(driver.folder()));
     }
 
-    /** Connects to the archive at {@code host:port}; a {@link NodeLostException} if none answers. */
-    public static NodeArchive connect(String hostAndPort) {
-        return connect(ArchiveAddress.parse(hostAndPort));
-    }
-
     public static NodeArchive connect(ArchiveAddress address) {
         return connect(address, ClientCredentials.ofReader(address.key()));
     }

@@ -114,7 +114,7 @@ final class BackupAgeTest {
         Backup backup = Backup.open(dir.resolve(name));
         backup.verify(JobProgress.NONE);
         RecordSpan span = RecordSpan.of(backup, Long.MAX_VALUE, new Bound("all", 0, 0), JobProgress.NONE);
-        Restore.run(List.of(TestNode.config(target.resolve("node"))), span, JobProgress.NONE);
+        Restore.run(List.of(TestNode.config(target.resolve("node"))), span, false, JobProgress.NONE);
         backup.attachments().restoreTokens(target);
         assertTrue(backup.attachments().restoreSeal(target.resolve("seal")));
         return System.nanoTime() - beganNs;

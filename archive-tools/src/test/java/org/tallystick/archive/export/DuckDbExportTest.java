@@ -130,7 +130,7 @@ final class DuckDbExportTest extends StoreExportContract {
     void shouldRecognizeDamageThatAQueryFinds() throws IOException {
         fill();
         Path file = folder.resolve("store-1.duckdb");
-        try (RowStore store = RowStore.cache(file)) {
+        try (RowStore store = RowStore.cache(file, RowStore.CACHE_MB)) {
             store.openForReading();
             Files.write(file, new byte[(int) Files.size(file)]);
 

@@ -103,8 +103,10 @@ final class LiveExportTest {
                                 .map(member -> ArchiveAddress.of(
                                         member, ClientKey.of(cluster.key().orElseThrow())))
                                 .toList(),
+                        null,
                         Long.MAX_VALUE,
-                        isStopped::get));
+                        isStopped::get,
+                        written -> {}));
     }
 
     @Test

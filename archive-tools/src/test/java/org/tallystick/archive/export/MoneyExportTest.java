@@ -268,7 +268,7 @@ final class MoneyExportTest {
     @Test
     void shouldPageTheTransfersOfAnAccountInBothDirections() throws SQLException {
         Scenario node = new ClearedDay(ClockMode.LOG).node;
-        try (RowStore store = RowStore.cache(folder.resolve("cache.duckdb"))) {
+        try (RowStore store = RowStore.cache(folder.resolve("cache.duckdb"), RowStore.CACHE_MB)) {
             feed(node, store.name(), Long.MAX_VALUE);
             store.open(ExportOptions.ALL);
             // So many events lie between the transfers that the search needs several steps.
@@ -286,18 +286,23 @@ final class MoneyExportTest {
 
             assertEquals(
                     all.subList(2, 6),
-                    seqs(queries.transfers(
-                            11, 0, false, RowRange.upTo(Long.MAX_VALUE, true, 4).after(all.get(1)))));
+                    seqs(queries.transfersOf(
+                            0,
+                            11,
+                            0,
+                            0,
+                            false,
+                            RowRange.upTo(Long.MAX_VALUE, true, 4).after(all.get(1)))));
             assertEquals(
                     List.of(all.get(4), all.get(3), all.get(2)),
-                    seqs(queries.transfers(11, 0, false, RowRange.upTo(all.get(4), false, 3))));
+                    seqs(queries.transfersOf(0, 11, 0, 0, false, RowRange.upTo(all.get(4), false, 3))));
             assertEquals(
                     all.size(),
-                    queries.transfers(11, 0, false, RowRange.upTo(Long.MAX_VALUE, false, 100))
+                    queries.transfersOf(0, 11, 0, 0, false, RowRange.upTo(Long.MAX_VALUE, false, 100))
                             .size());
             assertEquals(
                     "HOLD",
-                    queries.transfers(12, 98, true, RowRange.upTo(Long.MAX_VALUE, true, 2))
+                    queries.transfersOf(0, 12, 98, 0, true, RowRange.upTo(Long.MAX_VALUE, true, 2))
                             .get(1)
                             .text("kind"));
         }

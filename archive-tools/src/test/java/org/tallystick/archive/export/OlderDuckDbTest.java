@@ -57,7 +57,7 @@ final class OlderDuckDbTest {
     @Test
     void shouldOpenTheHistoryOfAGateway() throws IOException, SQLException {
         ExportOptions options = new ExportOptions(ExportTable.OF_EVENTS, TimeUnit.MINUTES.toNanos(1), 10);
-        try (RowStore store = RowStore.cache(unpack("history.duckdb"))) {
+        try (RowStore store = RowStore.cache(unpack("history.duckdb"), RowStore.CACHE_MB)) {
             assertEquals(LAST_SEQ, store.open(options).lastSeq());
 
             assertEquals(800, new Retention(store).start().afterSeq());

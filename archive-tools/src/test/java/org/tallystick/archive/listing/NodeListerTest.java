@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.replay.RecordedMarket;
+import org.tallystick.archive.source.ArchiveAddress;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeArchive;
 import org.tallystick.archive.source.NodeFolder;
@@ -173,7 +174,7 @@ final class NodeListerTest {
     void shouldListARunningNodeOverItsArchive() {
         try (RunningNode running = new RunningNode(folder.resolve("running"))) {
             running.bids(1, 100).snapshot();
-            try (NodeArchive archive = NodeArchive.connect(running.archive())) {
+            try (NodeArchive archive = NodeArchive.connect(ArchiveAddress.parse(running.archive()))) {
                 NodeListing quick = NodeLister.list(archive, false, JobProgress.NONE);
                 NodeListing whole = NodeLister.list(archive, true, JobProgress.NONE);
 

@@ -54,6 +54,7 @@ import org.tallystick.client.seal.TreeHasher;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.engine.session.Generations;
 import org.tallystick.testing.StoredNode;
 import org.tallystick.testing.StoredRecording;
 import org.tallystick.testing.StoredRecording.Frame;
@@ -81,7 +82,7 @@ final class SealTest {
 
     /** Restores a day some hours later. Each block is one event. */
     static Scenario restored(Scenario day, int hours, int blocks) {
-        day.engine().onRestore(day.timeNs(), day.committed(), false);
+        day.engine().onRestore(day.timeNs(), day.committed(), false, Generations.PLAIN_RESTORE);
         return day.pass(TimeUnit.HOURS.toNanos(hours)).newTerm(0).timer(10 * blocks);
     }
 

@@ -63,7 +63,7 @@ final class NodeArchiveTest {
     @Test
     @Order(1)
     void shouldListWhatTheFolderHas() {
-        try (NodeArchive archive = NodeArchive.connect(running.archive());
+        try (NodeArchive archive = NodeArchive.connect(ArchiveAddress.parse(running.archive()));
                 NodeFolder node = NodeFolder.open(folder)) {
             assertEquals(running.archive(), archive.name());
             assertTrue(archive.isLive());
@@ -82,7 +82,7 @@ final class NodeArchiveTest {
     @Test
     @Order(2)
     void shouldGiveTheSameFramesAsTheFiles() {
-        try (NodeArchive archive = NodeArchive.connect(running.archive());
+        try (NodeArchive archive = NodeArchive.connect(ArchiveAddress.parse(running.archive()));
                 NodeFolder node = NodeFolder.open(folder)) {
             long end = archive.recorded(archive.events());
             assertTrue(end > EventStreamFormat.TERM_LENGTH, "position " + end);
@@ -109,7 +109,7 @@ final class NodeArchiveTest {
                     .writeStopPosition(older, StoredRecording.frameBefore(older, older.stopPosition()));
             node.start();
 
-            try (NodeArchive archive = NodeArchive.connect(node.archive())) {
+            try (NodeArchive archive = NodeArchive.connect(ArchiveAddress.parse(node.archive()))) {
                 assertEquals(files.snapshots().subList(0, 1), archive.snapshots());
             }
         }
@@ -147,7 +147,7 @@ final class NodeArchiveTest {
     @Test
     @Order(3)
     void shouldSeekAndReplayAsInAFolder() {
-        try (NodeArchive archive = NodeArchive.connect(running.archive());
+        try (NodeArchive archive = NodeArchive.connect(ArchiveAddress.parse(running.archive()));
                 EventReader reader = new EventReader(archive, (seq, topic, templateId, buffer, offset, length) -> {})) {
             reader.seekSeq(ORDERS / 2);
             assertTrue(reader.next());
@@ -176,7 +176,8 @@ final class NodeArchiveTest {
     @Order(5)
     void shouldSayThatNobodyAnswers() {
         String nobody = "127.0.0.1:" + TestPorts.next();
-        NodeLostException lost = assertThrows(NodeLostException.class, () -> NodeArchive.connect(nobody));
+        NodeLostException lost =
+                assertThrows(NodeLostException.class, () -> NodeArchive.connect(ArchiveAddress.parse(nobody)));
         assertTrue(lost.getMessage().startsWith("no archive answers at " + nobody + " within 5 s."), lost::getMessage);
         assertEquals("[::1]:90", ArchiveAddress.parse("[::1]:90").toString());
     }
@@ -187,7 +188,7 @@ final class NodeArchiveTest {
     void shouldKeepItsSessionWhileItAsksForNothing(@TempDir Path other) {
 
         try (RunningNode node = impatientNode(other);
-                NodeArchive archive = NodeArchive.connect(node.archive());
+                NodeArchive archive = NodeArchive.connect(ArchiveAddress.parse(node.archive()));
                 ClientDriver driver = ClientDriver.launch(Threading.AUTO);
                 AeronArchive silent = AeronArchive.connect(new AeronArchive.Context()
                         .aeronDirectoryName(driver.folder())
@@ -216,7 +217,7 @@ final class NodeArchiveTest {
     @Test
     @Order(7)
     void shouldSayHowFarItCameWhenTheNodeIsLost() {
-        try (NodeArchive archive = NodeArchive.connect(running.archive());
+        try (NodeArchive archive = NodeArchive.connect(ArchiveAddress.parse(running.archive()));
                 Frames frames = archive.frames(archive.events(), 0, Long.MAX_VALUE)) {
             assertTrue(frames.next());
             running.stop();

@@ -18,6 +18,7 @@ import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.GenesisParameters;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.FlowWriter;
 import org.tallystick.flow.InstrumentsFile;
@@ -149,7 +150,7 @@ final class RecordedCluster {
     /** The damages are planted in single commands, and need a log of more than one segment. */
     private void beginWithoutBundles() throws IOException {
         GenesisParameters usual = FlowGenesis.parameters(1);
-        try (ClusterAccess access = new ClusterAccess(local.members(), Durability.MEMORY);
+        try (ClusterAccess access = new ClusterAccess(RemoteExchange.at(local.members()), Durability.MEMORY);
                 BlockingClient<IOException> client = new BlockingClient<>(
                         access.connect(FlowGenesis.OPERATOR, new ConnectionListener() {}),
                         access.idleStrategy()::idle,
@@ -202,7 +203,11 @@ final class RecordedCluster {
         Thread sender = new Thread(
                 () -> {
                     try {
-                        new SessionRunner(run, () -> new ClusterAccess(local.members(), Durability.MEMORY), 0, held)
+                        new SessionRunner(
+                                        run,
+                                        () -> new ClusterAccess(RemoteExchange.at(local.members()), Durability.MEMORY),
+                                        0,
+                                        held)
                                 .run();
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);

@@ -23,7 +23,7 @@ import org.tallystick.embedded.RemoteShards;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.node.Durability;
 import org.tallystick.node.ExchangeNode;
 import org.tallystick.node.Member;
@@ -111,7 +111,7 @@ final class AdminDrivers implements AutoCloseable {
                 .build();
         gateway = Gateway.listen(whole);
         web = web == null
-                ? new WebClient(gateway.address()).bearing(new ApiTokens(data).create(OPERATOR, ApiTokens.ROLES, ""))
+                ? new WebClient(gateway.address()).bearing(new TokenStore(data).create(OPERATOR, TokenStore.ROLES, ""))
                 : web.at(gateway.address());
         gatewayStart = CompletableFuture.runAsync(
                 () -> gateway.start(

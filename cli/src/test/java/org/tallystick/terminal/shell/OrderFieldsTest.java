@@ -42,7 +42,7 @@ import org.tallystick.flow.Instruments;
 import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.testing.WebClient;
 
@@ -72,7 +72,7 @@ final class OrderFieldsTest {
         gateway = Gateway.launch(
                 GatewayConfig.of(exchange, "OPERATOR", data).port(0).build());
         user = new WebClient(gateway.address())
-                .bearing(new ApiTokens(data).create("ALICE", List.of("view", "trade"), ""));
+                .bearing(new TokenStore(data).create("ALICE", List.of("view", "trade"), ""));
     }
 
     @AfterAll

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.embedded.RemoteExchange;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.node.Durability;
 import org.tallystick.node.local.LocalCluster;
@@ -89,7 +89,7 @@ class GatewayProcessesTest {
                     "/orders/open",
                     answer -> answer.status() == 200 && answer.json().isEmpty());
 
-            assertTrue(tally("list").contains(ApiTokens.idOf(token) + "  ALICE"));
+            assertTrue(tally("list").contains(TokenStore.idOf(token) + "  ALICE"));
             tally("revoke", token);
             assertEquals(401, alice.get("/orders/open").status());
             second.process().toHandle().destroy();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.embedded.RemoteExchange;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.node.Durability;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
@@ -70,7 +70,7 @@ class ShardKillsTest {
                         .nodes(NODES)
                         .durability(Durability.MEMORY)
                         .build()));
-        token = new ApiTokens(folder.resolve("gateway")).create("ALICE", List.of("view", "trade"), "");
+        token = new TokenStore(folder.resolve("gateway")).create("ALICE", List.of("view", "trade"), "");
 
         // The gateway starts before shard 0, and gives both their genesis.
         startShard(1);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.client.trading.MarketSetup;
 import org.tallystick.embedded.RemoteShards;
 import org.tallystick.embedded.ShardFile;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.node.Durability;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
@@ -62,7 +62,7 @@ class TokenCommandTest {
         token(2, "Which cluster?", "list");
         token(1, "no cluster was started here", "list --cluster ~");
         LocalCluster.prepare(config(dir));
-        String id = ApiTokens.idOf(token(0, "only in", "new ALICE --label Büro --cluster ~"));
+        String id = TokenStore.idOf(token(0, "only in", "new ALICE --label Büro --cluster ~"));
         token(0, "Büro", "list --cluster ~");
         token(0, id, "list --data ~/gateway");
         token(2, "To which exchange?", "sync --data ~/gateway");
@@ -89,11 +89,11 @@ class TokenCommandTest {
         String all = " --shard-file ~/shards.properties";
         String second = " --members " + clusters.get(1).members().get(0) + " --key ~/shard-1/development.key";
         token(1, "UNKNOWN_PARTICIPANT", "create BOB" + all);
-        String id = ApiTokens.idOf(token(0, "", "new ALICE" + all));
+        String id = TokenStore.idOf(token(0, "", "new ALICE" + all));
         token(0, id, "list" + second);
 
-        String single = ApiTokens.idOf(token(0, "", "new ALICE" + second));
-        String old = ApiTokens.idOf(token(0, "", "new ALICE --data ~/old"));
+        String single = TokenStore.idOf(token(0, "", "new ALICE" + second));
+        String old = TokenStore.idOf(token(0, "", "new ALICE --data ~/old"));
         token(0, single + " of ALICE is not registered everywhere", "list" + all);
         StringWriter check = new StringWriter();
         Tally.commandLine()
@@ -117,7 +117,7 @@ class TokenCommandTest {
         assertEquals(2, token(0, single, "list" + second).lines().count());
 
         // The first shard knows nothing against this file of a closed participant.
-        String ended = ApiTokens.idOf(token(0, "", "new ALICE --data ~/copy"));
+        String ended = TokenStore.idOf(token(0, "", "new ALICE --data ~/copy"));
         assertEquals(
                 0,
                 Tally.commandLine()

@@ -36,7 +36,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.embedded.RemoteExchange;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.node.Durability;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalClusterConfig;
@@ -139,7 +139,7 @@ final class VenueAgeTest {
     }
 
     private void open(URI address, Path data) {
-        operator = new WebClient(address).bearing(new ApiTokens(data).create(OPERATOR, ApiTokens.ROLES, ""));
+        operator = new WebClient(address).bearing(new TokenStore(data).create(OPERATOR, TokenStore.ROLES, ""));
         operator.post("/admin/participant", "{'participant':'SHOP','roles':'signup'}")
                 .ok();
         signup = operator.bearing(

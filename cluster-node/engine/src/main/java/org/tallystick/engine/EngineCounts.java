@@ -13,11 +13,6 @@ public final class EngineCounts {
     private final ExchangeEngine engine;
     private final Connections connections;
 
-    /** Counters that stay at zero. Only {@link ExchangeEngine#counts} can say what an engine holds. */
-    public EngineCounts() {
-        this(null, null);
-    }
-
     EngineCounts(ExchangeEngine engine, Connections connections) {
         this.engine = engine;
         this.connections = connections;

@@ -264,11 +264,6 @@ public final class ExchangeEngine {
         return transaction.dueEventSeq;
     }
 
-    /** The log up to here came from a backup. This has no events: the generation begins with the next term. */
-    public void onRestore(long logTimeNs, long logPosition, boolean isShard) {
-        onRestore(logTimeNs, logPosition, isShard, Generations.PLAIN_RESTORE);
-    }
-
     /** The same for a takeover, after which the exchange is closed. */
     public void onRestore(long logTimeNs, long logPosition, boolean isShard, long takeoverId) {
         transaction.inputPosition = logPosition;

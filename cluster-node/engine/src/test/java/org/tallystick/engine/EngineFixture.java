@@ -76,6 +76,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.codecs.types.TrailUnit;
 import org.tallystick.engine.block.Blocks;
 import org.tallystick.engine.request.Step;
+import org.tallystick.engine.session.Generations;
 
 /**
  * A log for an engine, as bytes: encodes the messages of clients, numbers them, and keeps every input, so that it can be
@@ -201,7 +202,7 @@ final class EngineFixture {
     EngineFixture restore(long afterNs) {
         long at = nextPosition();
         long now = timeNs;
-        log.add(engine -> engine.onRestore(now, at, false));
+        log.add(engine -> engine.onRestore(now, at, false, Generations.PLAIN_RESTORE));
         timeNs += afterNs;
         return newTerm();
     }

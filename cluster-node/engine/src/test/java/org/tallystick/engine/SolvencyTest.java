@@ -183,8 +183,8 @@ class SolvencyTest {
         assertEquals(MessageLimits.MAX_BALANCES - MessageLimits.MAX_BALANCES / 10, ledger.balanceCount());
         assertEquals(
                 RejectReason.BOUND_REACHED,
-                payments.transfer(usd, 2, account, 1, NewOrder.ABSENT).reason());
-        assertNull(payments.withdraw(usd, 2, 1, NewOrder.ABSENT));
+                payments.transfer(usd, 2, account, 1, NewOrder.ABSENT, false).reason());
+        assertNull(payments.withdraw(usd, 2, 1, NewOrder.ABSENT, false));
         ledger.endTransaction();
         assertNull(payments.deposit(usd, account, 1, NewOrder.ABSENT));
         assertNull(payments.deposit(usd, 1, 1, NewOrder.ABSENT));

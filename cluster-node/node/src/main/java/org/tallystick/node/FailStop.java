@@ -24,11 +24,6 @@ public final class FailStop {
     private final BiConsumer<String, Throwable> warnings;
     private final Function<Throwable, String> advice;
 
-    /** {@code warnings} takes what does not stop the node, with the part that it came from. */
-    FailStop(BiConsumer<String, Throwable> warnings) {
-        this(warnings, cause -> "");
-    }
-
     /** {@code advice} gives the end of the message for a failure. */
     FailStop(BiConsumer<String, Throwable> warnings, Function<Throwable, String> advice) {
         this.warnings = Objects.requireNonNull(warnings);

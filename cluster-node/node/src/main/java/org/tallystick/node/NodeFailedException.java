@@ -4,10 +4,6 @@ package org.tallystick.node;
 public final class NodeFailedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    public NodeFailedException(String part, Throwable cause) {
-        this(part, cause, "");
-    }
-
     /** The advice ends the message. */
     NodeFailedException(String part, Throwable cause, String advice) {
         super("the node stopped, " + part + " failed: " + describe(cause) + advice, cause);

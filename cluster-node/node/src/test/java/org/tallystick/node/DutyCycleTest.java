@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 class DutyCycleTest {
     private static final Duration LONGEST_WAIT = Duration.ofMillis(200);
 
-    private final FailStop failStop = new FailStop((part, error) -> {});
+    private final FailStop failStop = new FailStop((part, error) -> {}, cause -> "");
     private final DutyCycle cycle = new DutyCycle(failStop, LONGEST_WAIT);
     private final IdleStrategy idle = cycle.idleStrategy();
     private int rounds;

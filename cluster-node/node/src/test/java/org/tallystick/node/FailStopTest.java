@@ -27,7 +27,7 @@ class FailStopTest {
     private static final String PART = "a part";
 
     private final List<Throwable> warnings = new ArrayList<>();
-    private final FailStop failStop = new FailStop((part, error) -> warnings.add(error));
+    private final FailStop failStop = new FailStop((part, error) -> warnings.add(error), cause -> "");
 
     static Stream<Throwable> ofTheNetwork() {
         return Stream.of(

@@ -135,7 +135,7 @@ class PowerLossTest {
     void shouldNoteNoMarkForEventsThatCannotBeForced() {
         StoredNode copy = original.copyTo(folder.resolve("unforceable"));
         NodeConfig config = config(copy);
-        FailStop failStop = new FailStop((part, warning) -> {});
+        FailStop failStop = new FailStop((part, warning) -> {}, cause -> "");
         try (DataFolder data = DataFolder.take(copy.path);
                 NodeStorage storage = NodeStorage.open(data, config, config.storage(), failStop, note -> {})) {
             storage.onEventRecording(copy.events());

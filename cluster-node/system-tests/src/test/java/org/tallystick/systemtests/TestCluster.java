@@ -239,7 +239,7 @@ final class TestCluster implements AutoCloseable {
 
     /** How a flow reaches the cluster. */
     ClusterAccess access() {
-        return new ClusterAccess(members(), local.durability());
+        return new ClusterAccess(RemoteExchange.at(members()), local.durability());
     }
 
     /** Reads the event stream up to an event. */

@@ -56,7 +56,7 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
 import org.tallystick.gateway.common.Tls;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.door.TrustedProxies;
 import org.tallystick.node.Durability;
@@ -226,7 +226,7 @@ class DoorTest {
     @Test
     void shouldEndACookieByLogOutByTimeAndWithItsToken() throws IOException {
         String token = fixture.token("ALICE");
-        Path file = fixture.folder().resolve("moved-tokens/" + ApiTokens.idOf(token));
+        Path file = fixture.folder().resolve("moved-tokens/" + TokenStore.idOf(token));
         Polling.await(() -> Files.exists(file));
         assertFalse(Files.readString(file).contains(token));
         Supplier<WebClient> logIn = () -> withCookie(one.post("/session", "{'api_key':'" + token + "'}"));
@@ -247,7 +247,7 @@ class DoorTest {
 
         page = logIn.get();
         page.get("/orders/open").ok();
-        new ApiTokens(fixture.folder()).revoke(ApiTokens.idOf(token));
+        new TokenStore(fixture.folder()).revoke(TokenStore.idOf(token));
         assertEquals(401, page.get("/orders/open").status());
         assertEquals(
                 "401 BAD_API_KEY api_key", one.bearing(token).post(MAKE, BID).error());
@@ -389,7 +389,7 @@ class DoorTest {
         assertTrue(refusal.get().contains("--url"));
         config.url(Sites.origin("https://gw.invalid")).build();
         config.allowPlain(false).tls(SSLContext.getDefault()).build();
-        config.demoUsers(Map.of("ALICE", ApiTokens.ROLES));
+        config.demoUsers(Map.of("ALICE", TokenStore.ROLES));
         assertTrue(refusal.get().contains("loopback only"));
     }
 

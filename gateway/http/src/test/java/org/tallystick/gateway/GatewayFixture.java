@@ -25,7 +25,7 @@ import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.node.Durability;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.WebClient;
@@ -121,8 +121,8 @@ public final class GatewayFixture implements AutoCloseable {
 
     /** {@return a new token to view and trade; that of the operator sets phases, too} */
     public String token(String participant) {
-        return new ApiTokens(folder())
-                .create(participant, participant.equals(OPERATOR) ? ApiTokens.ROLES : List.of("view", "trade"), "");
+        return new TokenStore(folder())
+                .create(participant, participant.equals(OPERATOR) ? TokenStore.ROLES : List.of("view", "trade"), "");
     }
 
     public WebClient user(String participant, Gateway gateway) {

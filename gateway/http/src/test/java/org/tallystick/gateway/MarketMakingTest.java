@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.market.ChannelKind;
 import org.tallystick.gateway.market.MarketState;
@@ -255,8 +255,8 @@ final class MarketMakingTest {
                 "400 BAD_VALUE windowMs",
                 maker.post(SET, "{'netLimit':1,'windowMs':0}").error());
         String side = "{'account':'$M/side','netLimit':1,'windowMs':1}";
-        WebClient tradingOperator =
-                operator.bearing(new ApiTokens(fixture.folder()).create(GatewayFixture.OPERATOR, List.of("trade"), ""));
+        WebClient tradingOperator = operator.bearing(
+                new TokenStore(fixture.folder()).create(GatewayFixture.OPERATOR, List.of("trade"), ""));
         assertEquals("404 UNKNOWN_ACCOUNT account", post(taker, SET, side).error());
         assertEquals(
                 "403 MISSING_ROLE account", post(tradingOperator, SET, side).error());

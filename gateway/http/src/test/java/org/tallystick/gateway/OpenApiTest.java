@@ -28,7 +28,7 @@ import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
 import org.tallystick.codecs.schema.OperatorCommand;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Route;
 import org.tallystick.gateway.http.Routes;
@@ -329,7 +329,7 @@ class OpenApiTest {
         }
         String body = BODIES.getOrDefault(name.replaceFirst("By(Client)?Id.*", ""), "")
                 .replace("NOW", Instant.now().toString())
-                .replace("TOKEN", "revokeToken".equals(name) ? ApiTokens.idOf(fixture.token("BOB")) : "")
+                .replace("TOKEN", "revokeToken".equals(name) ? TokenStore.idOf(fixture.token("BOB")) : "")
                 .replace("TRADE", user.get("/orders/by-client-id/mine").text("fills/0/tradeID"));
         if (!route.isPublic()) {
             WebClient.Answer refusal = new WebClient(gateway.address())

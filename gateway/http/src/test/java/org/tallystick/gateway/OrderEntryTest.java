@@ -21,7 +21,7 @@ import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.trading.Trader;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.testing.WebClient;
 
@@ -466,7 +466,7 @@ class OrderEntryTest {
         String body = "{'participant':'BOB','selfTradePrevention':'cancel_resting'}";
         assertEquals("403 MISSING_ROLE", bob.post(route, body).error());
         WebClient risk = new WebClient(one.address())
-                .bearing(new ApiTokens(fixture.folder()).create("ALICE", List.of("risk"), ""));
+                .bearing(new TokenStore(fixture.folder()).create("ALICE", List.of("risk"), ""));
         assertEquals(
                 "404 UNKNOWN_PARTICIPANT participant", risk.post(route, body).error());
         assertEquals("ALICE", risk.post(route, body.replace("BOB", "ALICE")).text("participant"));
@@ -486,7 +486,7 @@ class OrderEntryTest {
     void shouldLetOnlyAnOperatorRunAnAuction() {
         WebClient operator = fixture.user("OPERATOR", one);
         assertEquals("403 MISSING_ROLE", alice.post(asset + "/admin/halt", "").error());
-        String boastful = new ApiTokens(fixture.folder()).create("ALICE", ApiTokens.ROLES, "");
+        String boastful = new TokenStore(fixture.folder()).create("ALICE", TokenStore.ROLES, "");
         assertEquals(
                 "403 NOT_AUTHORIZED",
                 alice.bearing(boastful).post(asset + "/admin/halt", "").error());

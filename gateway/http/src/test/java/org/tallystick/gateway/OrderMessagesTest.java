@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.tallystick.client.access.ClientKey;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.testing.Polling;
 import org.tallystick.testing.WebClient;
 
@@ -226,7 +226,7 @@ class OrderMessagesTest {
 
     @Test
     void shouldHoldEachOrderToTheRoles() throws IOException {
-        ApiTokens tokens = new ApiTokens(fixture.folder());
+        TokenStore tokens = new TokenStore(fixture.folder());
         make(user, "buy", "9", "a").ok();
         WebClient viewer = user.bearing(tokens.create("U" + tests, List.of("view"), ""));
         WebClient risk = user.bearing(tokens.create("U" + tests, List.of("risk"), ""));
@@ -240,7 +240,7 @@ class OrderMessagesTest {
         String token = fixture.token("U" + tests);
         try (SocketClient revoked = new SocketClient(user.bearing(token))) {
             revoked.ask("{'op':'ping'}");
-            tokens.revoke(ApiTokens.idOf(token));
+            tokens.revoke(TokenStore.idOf(token));
             // The next heartbeat may close the socket first.
             CompletableFuture.runAsync(() -> revoked.send(bid("9", null)));
             assertEquals(4001, Polling.until(() -> revoked.closed.getNow(null), Objects::nonNull));

@@ -37,7 +37,7 @@ import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.Polling;
 import org.tallystick.testing.WebClient;
@@ -84,8 +84,8 @@ final class OwnFoldersTest {
         return gateway;
     }
 
-    private ApiTokens tokens(String name) {
-        return new ApiTokens(folder.resolve(name));
+    private TokenStore tokens(String name) {
+        return new TokenStore(folder.resolve(name));
     }
 
     private <T> T asOperator(Function<BlockingClient<IllegalStateException>, T> work) {
@@ -121,7 +121,7 @@ final class OwnFoldersTest {
         open(Rules.NEWEST.version());
         Gateway one = start("one");
         Gateway two = start("two");
-        ApiTokens.Made made = ApiTokens.make(ALICE, List.of("trade"), "Büro");
+        TokenStore.Made made = TokenStore.make(ALICE, List.of("trade"), "Büro");
         operate(made.grant().entry()::send);
         at(one).bearing(made.token()).post(MAKE, BID).ok();
 
@@ -159,22 +159,22 @@ final class OwnFoldersTest {
         Path copy = Files.createDirectories(folder.resolve("copy/tokens"));
         for (String token : List.of(early, late)) {
             Files.copy(
-                    folder.resolve("old/tokens").resolve(ApiTokens.idOf(token)), copy.resolve(ApiTokens.idOf(token)));
+                    folder.resolve("old/tokens").resolve(TokenStore.idOf(token)), copy.resolve(TokenStore.idOf(token)));
         }
-        assertTrue(tokens("old").revoke(ApiTokens.idOf(early)));
+        assertTrue(tokens("old").revoke(TokenStore.idOf(early)));
         at(start("old")).bearing(kept).get(OPEN).ok();
         start("old");
-        assertFalse(tokens("old").isMoved(ApiTokens.idOf(kept)));
+        assertFalse(tokens("old").isMoved(TokenStore.idOf(kept)));
 
         Polling.await(() -> asOperator(client -> {
             client.send(() -> client.connection().sendRulesUpgrade(Rules.NEWEST.version()));
             return TokenTable.read(client) != null;
         }));
         Polling.await(() ->
-                asOperator(TokenTable::read).all().size() == 3 && tokens("old").isMoved(ApiTokens.idOf(late)));
+                asOperator(TokenTable::read).all().size() == 3 && tokens("old").isMoved(TokenStore.idOf(late)));
         WebClient empty = at(start("empty"));
         empty.bearing(kept).get(OPEN).ok();
-        assertTrue(tokens("old").revoke(ApiTokens.idOf(late)));
+        assertTrue(tokens("old").revoke(TokenStore.idOf(late)));
         empty.bearing(late).await(OPEN, answer -> answer.status() != 200);
 
         WebClient ofCopy = at(start("copy"));
@@ -196,8 +196,8 @@ final class OwnFoldersTest {
             operate(session -> session.registerKey("GATE", name, key.publicKey(), Set.of(KeyRole.VIEW, KeyRole.TRADE)));
             try (Gateway gateway = start(name, fixture.exchange().withKey(ClientKey.of(key)), "GATE")) {
                 at(gateway).bearing(token).post(MAKE, BID).ok();
-                Polling.await(() -> tokens("first").isMoved(ApiTokens.idOf(token))
-                        && log.toString().contains(ApiTokens.idOf(strong) + " of ALICE holds only"));
+                Polling.await(() -> tokens("first").isMoved(TokenStore.idOf(token))
+                        && log.toString().contains(TokenStore.idOf(strong) + " of ALICE holds only"));
                 Polling.await(() -> gatewaySessions().size() == 2);
             }
             Polling.await(() -> gatewaySessions().stream().allMatch(session -> session.inUse() == 0));

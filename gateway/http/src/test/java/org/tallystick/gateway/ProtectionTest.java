@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.tallystick.codecs.MessageLimits;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.testing.Polling;
 import org.tallystick.testing.WebClient;
 
@@ -77,7 +77,7 @@ final class ProtectionTest {
 
     private WebClient withRoles(String participant, String... roles) {
         return new WebClient(gateway.address())
-                .bearing(new ApiTokens(fixture.folder()).create(participant, List.of(roles), ""));
+                .bearing(new TokenStore(fixture.folder()).create(participant, List.of(roles), ""));
     }
 
     private static String refusal(WebClient.Answer answer) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.tallystick.client.access.Shard;
 import org.tallystick.client.trading.MarketSetup;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.WebClient;
 
@@ -96,8 +96,8 @@ public final class ShardFixture implements AutoCloseable {
     public String token(String participant) {
         return tokens.computeIfAbsent(
                 participant,
-                name -> new ApiTokens(gatewayFolder())
-                        .create(name, OPERATOR.equals(name) ? ApiTokens.ROLES : List.of("view", "trade"), ""));
+                name -> new TokenStore(gatewayFolder())
+                        .create(name, OPERATOR.equals(name) ? TokenStore.ROLES : List.of("view", "trade"), ""));
     }
 
     /** {@return a user of a gateway, once that serves these shards, as in "SERVING AWAY"} */

@@ -117,11 +117,6 @@ public final class FlowGenerator {
         return new FlowGenerator(FlowProfile.EQUITY, shapes, Long.MAX_VALUE, seed, null, null);
     }
 
-    /** Makes a flow of {@link FlowProfile#LIQUIDATION} with so many margined accounts beside those of the market makers. */
-    public static FlowGenerator ofLiquidation(int accounts, long count, long seed) {
-        return ofLiquidation(new CrashOptions(accounts), count, seed);
-    }
-
     /** The same for a version of the rules, or with a budget. */
     public static FlowGenerator ofLiquidation(CrashOptions options, long count, long seed) {
         return new FlowGenerator(FlowProfile.LIQUIDATION, FlowProfile.LIQUIDATION.shapes, count, seed, options, null);

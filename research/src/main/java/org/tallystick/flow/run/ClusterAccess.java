@@ -1,14 +1,12 @@
 package org.tallystick.flow.run;
 
 import java.time.Duration;
-import java.util.List;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.node.Durability;
-import org.tallystick.node.Member;
 import org.tallystick.node.local.LocalCluster;
 
 /** A cluster of nodes in processes of their own, reached over UDP. */
@@ -17,11 +15,6 @@ public final class ClusterAccess extends ExchangeAccess {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final RemoteExchange exchange;
-
-    /** Prepares to reach a cluster by names alone. */
-    public ClusterAccess(List<Member> members, Durability durability) {
-        this(RemoteExchange.at(members), durability);
-    }
 
     /** Prepares to reach a cluster with its development key. */
     public ClusterAccess(LocalCluster cluster) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.flow.generate.CrashOptions;
 import org.tallystick.flow.generate.FallOptions;
 import org.tallystick.flow.generate.FlowGenerator;
@@ -103,7 +104,12 @@ class LiquidationFlowTest {
     void shouldSayHowManyRowsTheAccountsNeed() {
         assertEquals(
                 "10000 accounts need at least 30729 rows, not 30728",
-                assertThrows(IllegalArgumentException.class, () -> FlowGenerator.ofLiquidation(10_000, 30_728, 1))
+                assertThrows(
+                                IllegalArgumentException.class,
+                                () -> FlowGenerator.ofLiquidation(
+                                        new CrashOptions(10_000, MessageLimits.MAX_RULES_VERSION, BigDecimal.ZERO),
+                                        30_728,
+                                        1))
                         .getMessage());
     }
 

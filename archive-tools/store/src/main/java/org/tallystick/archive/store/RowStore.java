@@ -66,11 +66,6 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         throw new ExportException("unknown kind of store: expected duckdb:FILE or postgres://USER@HOST:PORT/DATABASE");
     }
 
-    /** A DuckDB file for a process that has other work: little memory, no thread of its own, and no views. Not yet open. */
-    public static RowStore cache(Path file) {
-        return cache(file, CACHE_MB);
-    }
-
     /** The same with so many megabytes of memory. */
     public static RowStore cache(Path file, int memoryMb) {
         return new DuckDbStore(file, true, memoryMb);

@@ -133,11 +133,6 @@ public final class StoreQueries {
         return rows(TRADES, own + " AND " + is("instrument_id", instrumentId), range);
     }
 
-    /** Transfers from or to an account, with or without those between its cash and its hold. */
-    public List<EventRow> transfers(int accountId, int assetId, boolean withHolds, RowRange range) {
-        return transfersOf(0, accountId, assetId, 0, withHolds, range);
-    }
-
     /** The same for one account or all accounts of a participant, and for one instrument or any. */
     public List<EventRow> transfersOf(
             int participantId, int accountId, int assetId, int instrumentId, boolean withHolds, RowRange range) {
@@ -202,11 +197,6 @@ public final class StoreQueries {
             }
         }
         return found;
-    }
-
-    /** The events that ended or refused orders of a participant. */
-    public List<EventRow> ends(int participantId, int instrumentId, RowRange range) {
-        return ends(participantId, 0, instrumentId, range);
     }
 
     /** The same for one of its accounts. */

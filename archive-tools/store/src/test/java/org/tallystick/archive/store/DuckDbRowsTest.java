@@ -32,7 +32,7 @@ final class DuckDbRowsTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2049})
     void shouldStoreConstantAndVaryingColumnsOfEveryTable(int count, @TempDir Path folder) throws SQLException {
-        try (RowStore store = RowStore.cache(folder.resolve("store.duckdb"))) {
+        try (RowStore store = RowStore.cache(folder.resolve("store.duckdb"), RowStore.CACHE_MB)) {
             store.open(ExportOptions.ALL);
             RowBatch batch = new RowBatch(ExportOptions.ALL.tables());
             for (ExportTable table : ExportOptions.ALL.tables()) {

@@ -61,22 +61,6 @@ public final class AccessRefusedException extends AuthenticationException {
     }
 
     /**
-     * {@return the refusal of a key that may not read the event stream, and finds no feed process either}
-     *
-     * @param key     that was shown
-     * @param failure why the last feed process gave no answer
-     * @deprecated a reader waits for a feed process, and tells why by {@code MarketFeed.obstacle()}
-     */
-    @Deprecated
-    public static AccessRefusedException withoutFeed(ClientKey key, String failure) {
-        return new AccessRefusedException(
-                RejectReason.MISSING_ROLE,
-                key,
-                "",
-                "without the role view it reads from 'tally feed', and none answers: " + failure);
-    }
-
-    /**
      * {@return what a rejected client should be told}
      *
      * @param reason why it was rejected

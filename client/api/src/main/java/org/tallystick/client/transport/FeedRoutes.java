@@ -6,7 +6,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.Reconnection;
-import org.tallystick.client.access.Takeovers;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.feed.ReaderRequestEncoder;
 import org.tallystick.codecs.gateway.GatewayService;
@@ -25,10 +24,6 @@ public final class FeedRoutes {
     private int feedsOfHost = 1;
     private int route;
     private long attemptNs = System.nanoTime();
-
-    public FeedRoutes(EventStreamConfig config) {
-        this(config, new SiteCheck(new Takeovers()));
-    }
 
     public FeedRoutes(EventStreamConfig config, SiteCheck site) {
         this.site = site;

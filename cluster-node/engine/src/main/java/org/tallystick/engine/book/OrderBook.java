@@ -216,44 +216,4 @@ public final class OrderBook {
     public boolean isMarketable(int side, long limit) {
         return sides[side ^ 1].isReachedBy(limit);
     }
-
-    /** Receives the fills of {@link #match}. */
-    public interface Fills {
-        /** A taker met a resting order, the listener's to free where it is filled. False stops the matching. */
-        boolean onFill(int taker, int maker, long price, long quantity);
-    }
-
-    /**
-     * Fills a marketable taker, which does not rest, up to its limit, and returns its open quantity.
-     *
-     * @deprecated it applies no rule but price and time. Use {@code Exchange.newOrder}
-     */
-    @Deprecated
-    public long match(int taker, boolean buy, long limit, Fills fills) {
-        BookSide opposite = buy ? asks : bids;
-        long open = orders.leavesQty(taker);
-        do {
-            long price = opposite.bestPrice();
-            int maker = levels.head(opposite.best());
-            long quantity = Math.min(open, orders.leavesQty(maker));
-            open -= quantity;
-            fill(maker, quantity);
-            orders.fill(taker, quantity);
-            if (!fills.onFill(taker, maker, price, quantity)) {
-                break;
-            }
-        } while (open > 0 && opposite.isReachedBy(limit));
-        return open;
-    }
-
-    /** Fills a resting order: it leaves the book where nothing stays open. */
-    public void fill(int maker, long quantity) {
-        if (quantity == orders.leavesQty(maker)) {
-            remove(maker);
-            orders.fill(maker, quantity);
-        } else {
-            orders.fill(maker, quantity);
-            levels.subtract(orders.level(maker), quantity);
-        }
-    }
 }

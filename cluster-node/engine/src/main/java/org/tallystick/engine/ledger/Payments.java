@@ -31,10 +31,6 @@ public final class Payments {
         return null;
     }
 
-    public Problem withdraw(Asset asset, int accountId, long amount, long reference) {
-        return withdraw(asset, accountId, amount, reference, false);
-    }
-
     /** A lost payment has happened already, and a closed site takes no prices, so stale ones do not stop it. */
     public Problem withdraw(Asset asset, int accountId, long amount, long reference, boolean isLost) {
         int from = asset.balances().row(accountId);
@@ -46,10 +42,6 @@ public final class Payments {
                     from, asset.outside.row, amount, TransferKind.WITHDRAWAL, cause.set(Owner.NO_ID, reference));
         }
         return problem;
-    }
-
-    public Problem transfer(Asset asset, int accountId, int toAccountId, long amount, long reference) {
-        return transfer(asset, accountId, toAccountId, amount, reference, false);
     }
 
     public Problem transfer(Asset asset, int accountId, int toAccountId, long amount, long reference, boolean isLost) {

@@ -27,7 +27,6 @@ import org.tallystick.engine.risk.AccountOwners;
 import org.tallystick.engine.risk.Limits;
 import org.tallystick.engine.risk.MakerProtections;
 import org.tallystick.engine.risk.Quotas;
-import org.tallystick.engine.risk.Shares;
 import org.tallystick.engine.risk.TraderBlocks;
 
 /**
@@ -299,12 +298,6 @@ public final class Exchange {
     /** For reading only: {@link Controls} changes them, like the limits and blocks. */
     public Quotas quotas() {
         return live.quotas().quotas();
-    }
-
-    /** @deprecated use {@link #quotas} */
-    @Deprecated
-    public Shares shares() {
-        return new Shares(quotas());
     }
 
     public Limits limits() {

@@ -3,8 +3,6 @@ package org.tallystick.engine.book;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What books keep of orders that are gone has a bound. */
@@ -23,21 +21,6 @@ class BookMemoryTest {
     private void cancel(OrderBook book, int order) {
         book.remove(order);
         orders.free(order);
-    }
-
-    @Test
-    @SuppressWarnings("deprecation")
-    void shouldMatchDownToTheLimitForAReleasedProgram() {
-        OrderBook book = new OrderBook(1, orders, levels, nodes);
-        for (long price = 1; price <= 3; price++) {
-            rest(book, price);
-        }
-        int seller = orders.allocate();
-        orders.initialize(seller, 1, 1, 2, 5, 1, 0, 1);
-        List<Long> prices = new ArrayList<>();
-
-        assertEquals(3, book.match(seller, false, 2, (taker, maker, price, quantity) -> prices.add(price)));
-        assertEquals(List.of(3L, 2L), prices);
     }
 
     @Test

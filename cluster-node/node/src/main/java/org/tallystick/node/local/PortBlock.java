@@ -34,11 +34,7 @@ final class PortBlock {
     }
 
     /** First port of a free block, the one with this number or the next after it. */
-    static int find(int number, int nodes) {
-        return find(number, nodes, Set.of());
-    }
-
-    private static int find(int number, int nodes, Set<Integer> taken) {
+    static int find(int number, int nodes, Set<Integer> taken) {
         String range = System.getProperty(RANGE, DEFAULT_RANGE);
         Matcher ends = RANGE_FORM.matcher(range);
         int first = ends.matches() ? Integer.parseInt(ends.group(1)) : 0;

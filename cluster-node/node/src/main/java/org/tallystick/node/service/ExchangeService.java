@@ -68,26 +68,6 @@ public final class ExchangeService implements ClusteredService {
     /** Written by one thread. */
     private volatile long firings;
 
-    /** Whoever runs it calls {@link #betweenCallbacks} after each round of Aeron's agent. */
-    public ExchangeService(
-            AeronArchive.Context archiveContext,
-            NodeStorage storage,
-            FailStop failStop,
-            Gate gate,
-            Consumer<ExchangeEngine> afterTimer,
-            int memberId,
-            boolean isOnOwnThread) {
-        this(
-                archiveContext,
-                storage,
-                failStop,
-                gate,
-                afterTimer,
-                memberId,
-                isOnOwnThread,
-                MemoryWatch.ofSharedProcess(shortage -> {}));
-    }
-
     /** The same with the node's watch over its memory. */
     public ExchangeService(
             AeronArchive.Context archiveContext,

@@ -17,10 +17,6 @@ public final class LeaderProbe {
     private int first;
     private boolean hasReachedAny;
 
-    public LeaderProbe(List<Member> members) {
-        this(members, site -> {});
-    }
-
     /** The consumer receives what a member with a leader states about takeovers. */
     public LeaderProbe(List<Member> members, Consumer<StatedSite> sites) {
         this.sites = sites;

@@ -20,11 +20,6 @@ public final class RestoreMarker {
 
     private RestoreMarker() {}
 
-    /** It takes the term and time of the entry before it, so it is the same on all members. */
-    public static DirectBuffer encode(long termId, long logTimeNs, boolean isShard) {
-        return encode(termId, logTimeNs, isShard, Generations.PLAIN_RESTORE);
-    }
-
     /** The same for a takeover. */
     public static DirectBuffer encode(long termId, long logTimeNs, boolean isShard, long takeoverId) {
         return new TimerEventEncoder()

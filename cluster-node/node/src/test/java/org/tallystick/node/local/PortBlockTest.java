@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +28,7 @@ final class PortBlockTest {
     void shouldStayWithinTheRangeThatIsNamed() {
         int first = PortBlock.find(FOLDER, 5);
 
-        assertEquals(first, within(first + "-" + (first + 60), () -> PortBlock.find(1, 5)));
+        assertEquals(first, within(first + "-" + (first + 60), () -> PortBlock.find(1, 5, Set.of())));
     }
 
     @ParameterizedTest

@@ -92,8 +92,9 @@ final class StatusServerTest {
     @Test
     void shouldShowWithoutAKeyThatItHasNoLeader() throws IOException {
         assertEquals("member=1 members=3 state=WAITING ", ask(greeting -> "state"));
-        assertTrue(new LeaderProbe(List.of(self)).isLeaderMissing());
-        assertFalse(new LeaderProbe(List.of(members.get(0))).isLeaderMissing(), "it may be behind a firewall");
+        assertTrue(new LeaderProbe(List.of(self), site -> {}).isLeaderMissing());
+        assertFalse(
+                new LeaderProbe(List.of(members.get(0)), site -> {}).isLeaderMissing(), "it may be behind a firewall");
     }
 
     @Test

@@ -47,7 +47,7 @@ class RestoredSessionTest {
                     Long.MAX_VALUE,
                     new Bound("all", 0, 0),
                     JobProgress.NONE);
-            Restore.run(List.of(NodeConfig.builder(folder.resolve(name)).build()), span, JobProgress.NONE);
+            Restore.run(List.of(NodeConfig.builder(folder.resolve(name)).build()), span, false, JobProgress.NONE);
             try (FixFixture venue = launch(name);
                     RawFixClient lost = venue.client("BOB");
                     RawFixClient alice = venue.client("ALICE")) {
@@ -93,7 +93,7 @@ class RestoredSessionTest {
         }
         RecordSpan span = RecordSpan.of(
                 NodeFolder.open(folder.resolve("backup")), Long.MAX_VALUE, new Bound("all", 0, 0), JobProgress.NONE);
-        Restore.run(List.of(NodeConfig.builder(folder.resolve("new")).build()), span, JobProgress.NONE);
+        Restore.run(List.of(NodeConfig.builder(folder.resolve("new")).build()), span, false, JobProgress.NONE);
         try (FixFixture venue = launch("new");
                 RawFixClient alice = venue.client("ALICE")) {
             FixGateway gateway = venue.start();

@@ -153,11 +153,6 @@ public final class HistoryStore implements AutoCloseable {
         }
     }
 
-    /** Starts to feed the first store in the folder that no other gateway uses. */
-    public HistoryStore(Path folder, Function<EventHandler, EventSource> sources, Consumer<String> log) {
-        this(folder, Origin.fromFirstEvent(sources), Limits.DEFAULT, log);
-    }
-
     /** The same from any origin, within limits. */
     public HistoryStore(Path folder, Origin origin, Limits limits, Consumer<String> log) {
         this(() -> folder, origin, limits, log);

@@ -56,10 +56,6 @@ public final class MarketState {
     private volatile IntFunction<Asset> storedAssets = Asset::unknown;
     private volatile LongPredicate storedBusts = tradeId -> false;
 
-    public MarketState() {
-        this(WINDOW);
-    }
-
     public MarketState(int window) {
         this(window, new ReaderState());
     }

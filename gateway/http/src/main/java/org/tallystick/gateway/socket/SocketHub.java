@@ -58,16 +58,6 @@ public final class SocketHub implements AutoCloseable {
     /** What the markets of the last round had applied since the one before. */
     private long newEvents;
 
-    /** Starts its thread. The day is null for a live market. */
-    public SocketHub(
-            MarketState market,
-            RecordedDay day,
-            SocketLimits limits,
-            Consumer<String> log,
-            Consumer<RuntimeException> onFailure) {
-        this(market, day, HistoryLoss.NONE, limits, log, onFailure);
-    }
-
     /** The same for an exchange that may have lost events. */
     public SocketHub(
             MarketState market,

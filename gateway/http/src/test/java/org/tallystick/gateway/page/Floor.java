@@ -22,7 +22,7 @@ import org.tallystick.archive.seal.Sealer;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayFixture;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.WebClient;
 
@@ -30,7 +30,7 @@ import org.tallystick.testing.WebClient;
 final class Floor implements AutoCloseable {
     private static final List<String> TRADER = List.of("view", "trade");
     static final Map<String, List<String>> USERS =
-            new TreeMap<>(Map.of("ALICE", TRADER, "BOB", TRADER, "OPERATOR", ApiTokens.ROLES));
+            new TreeMap<>(Map.of("ALICE", TRADER, "BOB", TRADER, "OPERATOR", TokenStore.ROLES));
 
     /** The ticker that has a funding schedule. */
     static final String FUNDED = "FUNDED";

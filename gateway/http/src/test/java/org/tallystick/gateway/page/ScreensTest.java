@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.WebClient;
 
@@ -31,7 +31,7 @@ class ScreensTest {
                         .build());
                 Browser page = new Browser(TestPorts.free())) {
             new WebClient(gateway.address())
-                    .bearing(new ApiTokens(folder.resolve("gateway")).create("OPERATOR", List.of("market"), ""))
+                    .bearing(new TokenStore(folder.resolve("gateway")).create("OPERATOR", List.of("market"), ""))
                     .post("/assets/ABC/admin/protection", "{'collar':5,'dynamicBand':0.2,'auctionSeconds':120}")
                     .ok();
             page.open(gateway.address())
@@ -70,7 +70,7 @@ class ScreensTest {
 
     private static void order(Gateway gateway, Path folder, String user, String body) {
         new WebClient(gateway.address())
-                .bearing(new ApiTokens(folder.resolve("gateway")).create(user, List.of("trade"), ""))
+                .bearing(new TokenStore(folder.resolve("gateway")).create(user, List.of("trade"), ""))
                 .post("/assets/ABC/orders/makeOrder", body)
                 .ok();
     }

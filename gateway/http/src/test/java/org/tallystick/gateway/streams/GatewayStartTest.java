@@ -31,7 +31,7 @@ import org.tallystick.client.internal.WholeRecord;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.GatewayFixture;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.feed.FeedConfig;
 import org.tallystick.gateway.feed.FeedServer;
 import org.tallystick.gateway.http.Routes;
@@ -87,9 +87,9 @@ final class GatewayStartTest {
         }
         alice.post("/assets/ABC/alerts/makeAlert", "{'triggerPrice':777,'note':'secret'}")
                 .ok();
-        ApiTokens tokens = new ApiTokens(fixture.folder());
+        TokenStore tokens = new TokenStore(fixture.folder());
         Polling.await(() -> tokens.list().stream().allMatch(token -> tokens.isMoved(token.id())));
-        tokens.revoke(ApiTokens.idOf(revoked));
+        tokens.revoke(TokenStore.idOf(revoked));
         Path other = fixture.folder().resolve("other");
         try (Gateway gateway = start(fixture.admin(), other)) {
             alice.at(gateway.address()).bearing(revoked).await("/positions", answer -> answer.status() != 200);
@@ -118,7 +118,7 @@ final class GatewayStartTest {
     private void assertAnswersAsTheSteadyOne(Gateway gateway, Path folder, String logged) {
         assertTrue(log.toString().contains(logged), log::toString);
         WebClient user =
-                new WebClient(gateway.address()).bearing(new ApiTokens(folder).create(ALICE, List.of("view"), ""));
+                new WebClient(gateway.address()).bearing(new TokenStore(folder).create(ALICE, List.of("view"), ""));
         WebClient.Answer health = user.await("/health", answer -> "false".equals(answer.text("history/filling")));
         assertEquals("0", health.header("Tally-History"), log::toString);
         PATHS.forEach(path -> assertEquals(alice.get(path).ok(), user.get(path).ok(), path));

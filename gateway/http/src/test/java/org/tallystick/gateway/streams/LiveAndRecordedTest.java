@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.GatewayFixture;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.WebClient;
 
@@ -66,7 +66,7 @@ class LiveAndRecordedTest {
                     .asLong();
             Watcher after = new Watcher(other.address(), alice).resume(before).through(seq);
             assertEquals("1 10, 2 9, 3 7, 4 4, 5 0", fields(after.list("reports"), "reportSeq order/openQty"));
-            new ApiTokens(fixture.folder()).revoke(ApiTokens.idOf(alice));
+            new TokenStore(fixture.folder()).revoke(TokenStore.idOf(alice));
             assertEquals("4001 UNAUTHENTICATED", after.closed());
 
             JsonNode trades = Watcher.get(other.address(), null, TRADES).get("trades");

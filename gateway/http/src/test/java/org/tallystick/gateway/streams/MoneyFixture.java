@@ -8,7 +8,7 @@ import org.tallystick.codecs.Rules;
 import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayFixture;
 import org.tallystick.gateway.Listings;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.testing.WebClient;
 
 /** One exchange and gateway for all tests of a class. Each test has its own currency, instrument and two traders. */
@@ -136,7 +136,7 @@ class MoneyFixture {
     }
 
     WebClient withRoles(String participant, String... roles) {
-        return anybody.bearing(new ApiTokens(fixture.folder()).create(participant, List.of(roles), ""));
+        return anybody.bearing(new TokenStore(fixture.folder()).create(participant, List.of(roles), ""));
     }
 
     Watcher watch(String participant, String... channels) {

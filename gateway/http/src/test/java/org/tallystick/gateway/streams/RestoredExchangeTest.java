@@ -37,7 +37,7 @@ import org.tallystick.gateway.Gateway;
 import org.tallystick.gateway.GatewayConfig;
 import org.tallystick.gateway.GatewayFixture;
 import org.tallystick.gateway.StoppableExchange;
-import org.tallystick.gateway.door.ApiTokens;
+import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.local.TestPorts;
 import org.tallystick.testing.Polling;
@@ -71,7 +71,7 @@ class RestoredExchangeTest {
         try (MarketSetup market = MarketSetup.on(exchange)) {
             market.instrument("ABC").participant("ALICE").participant("BOB");
         }
-        token = new ApiTokens(folder.resolve("gateway")).create("ALICE", List.of("view", "trade"), "");
+        token = new TokenStore(folder.resolve("gateway")).create("ALICE", List.of("view", "trade"), "");
         WebClient alice = startGateway();
         alice.post(MAKE, order("buy", 9)).ok();
         Watcher watcher = new Watcher(gateway.address(), token).subscribe("book ABC");
@@ -83,7 +83,7 @@ class RestoredExchangeTest {
                 "0",
                 alice.await("/health", answer -> answer.status() == 200).header(HISTORY),
                 "a restart loses nothing");
-        WebClient bob = alice.bearing(new ApiTokens(folder.resolve("gateway")).create("BOB", List.of("trade"), ""));
+        WebClient bob = alice.bearing(new TokenStore(folder.resolve("gateway")).create("BOB", List.of("trade"), ""));
         for (int i = 0; i < 10; i++) {
             alice.post(MAKE, order("buy", 11)).ok();
             bob.post(MAKE, order("sell", 11)).ok();
@@ -154,7 +154,7 @@ class RestoredExchangeTest {
         try (MarketSetup market = MarketSetup.on(exchange)) {
             market.instrument("ABC").participant("ALICE");
         }
-        token = new ApiTokens(folder.resolve("gateway")).create("ALICE", List.of("view", "trade"), "");
+        token = new TokenStore(folder.resolve("gateway")).create("ALICE", List.of("view", "trade"), "");
         WebClient alice = startGateway();
         long orderSeq = alice.post(MAKE, order("buy", 9)).ok().get("seq").asLong();
         assertEquals(0, alice.get("/restores").ok().get("restores").size());
@@ -164,7 +164,7 @@ class RestoredExchangeTest {
 
         RecordSpan span = RecordSpan.of(
                 NodeFolder.open(folder.resolve("node")), Long.MAX_VALUE, new Bound("all", 0, 0), JobProgress.NONE);
-        Restore.run(List.of(NodeConfig.builder(folder.resolve("restored")).build()), span, JobProgress.NONE);
+        Restore.run(List.of(NodeConfig.builder(folder.resolve("restored")).build()), span, false, JobProgress.NONE);
         exchange.start("restored");
         alice = startGateway();
 

@@ -27,6 +27,7 @@ import org.tallystick.gateway.http.RouteRole;
 import org.tallystick.gateway.http.Routes;
 import org.tallystick.gateway.http.Scope;
 import org.tallystick.gateway.market.ChannelKind;
+import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.market.MarketRoutes;
 import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.Party;
@@ -60,7 +61,7 @@ final class StreamServer implements AutoCloseable, Entrance {
         this.market = market;
         events = day.source(market.checkpoint(), market.input((seq, topic, templateId, buffer, offset, length) -> {}));
         catchUp();
-        hub = new SocketHub(market, null, limits, System.err::println, failures::add);
+        hub = new SocketHub(market, null, HistoryLoss.NONE, limits, System.err::println, failures::add);
         MarketRoutes.add(routes, market);
         routes.get("/ws", RouteRole.PUBLIC, Scope.SOCKET, call -> hub.upgrade(call, message -> null));
         server.setDynamic(true);
@@ -69,7 +70,8 @@ final class StreamServer implements AutoCloseable, Entrance {
     }
 
     StreamServer withHistory(Path folder) {
-        return withHistory(new HistoryStore(folder, day::source, log::add));
+        return withHistory(new HistoryStore(
+                folder, HistoryStore.Origin.fromFirstEvent(day::source), HistoryStore.Limits.DEFAULT, log::add));
     }
 
     StreamServer withHistory(HistoryStore own) {

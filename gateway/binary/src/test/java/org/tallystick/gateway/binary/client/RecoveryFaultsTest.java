@@ -33,6 +33,7 @@ import org.tallystick.client.SessionListener;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.client.access.Takeovers;
 import org.tallystick.client.trading.Dialog;
 import org.tallystick.client.trading.Ending;
 import org.tallystick.client.trading.Trader;
@@ -42,6 +43,7 @@ import org.tallystick.client.trading.TradingException;
 import org.tallystick.client.transport.FeedQuestion;
 import org.tallystick.client.transport.FeedRoutes;
 import org.tallystick.client.transport.ReaderLink;
+import org.tallystick.client.transport.SiteCheck;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.ReportHeaderDecoder;
@@ -494,7 +496,8 @@ class RecoveryFaultsTest {
         buyer.await(() -> buyer.session.unacknowledged() == 0);
         awaitFeeds();
         venue.servers.get(1).close();
-        FeedRoutes routes = new FeedRoutes(venue.admin.withKey(buyerKey).eventStreamConfig());
+        FeedRoutes routes =
+                new FeedRoutes(venue.admin.withKey(buyerKey).eventStreamConfig(), new SiteCheck(new Takeovers()));
         ReaderLink[] links = new ReaderLink[8];
         opened.add(() -> CloseHelper.closeAll(links));
         int[] answers = {0};
