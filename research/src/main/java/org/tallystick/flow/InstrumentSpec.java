@@ -2,6 +2,7 @@ package org.tallystick.flow;
 
 import java.math.BigDecimal;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -185,62 +186,29 @@ public record InstrumentSpec(
 
     /** The same with a price age, which only a derivative can have. */
     public InstrumentSpec cleared(ClearingTerms terms, int priceAgeMs) {
-        return new InstrumentSpec(
-                symbol,
-                name,
-                kind,
-                priceDecimals,
-                tickSize,
-                qtyDecimals,
-                lotSize,
-                minQty,
-                maxQty,
-                priceBandPct,
-                terms,
-                isAsset,
-                priceAgeMs,
-                clearing == null ? multiplier : BigDecimal.ONE,
-                currency);
+        return with(builder -> {
+            builder.clearing = terms;
+            builder.maxPriceAgeMs = priceAgeMs;
+            builder.multiplier = clearing == null ? multiplier : BigDecimal.ONE;
+        });
     }
 
     /** The same instrument with other sizes. */
     public InstrumentSpec sized(long tick, long lot, long least, long most) {
-        return new InstrumentSpec(
-                symbol,
-                name,
-                kind,
-                priceDecimals,
-                tick,
-                qtyDecimals,
-                lot,
-                least,
-                most,
-                priceBandPct,
-                clearing,
-                isAsset,
-                maxPriceAgeMs,
-                multiplier,
-                currency);
+        return with(builder -> {
+            builder.tickSize = tick;
+            builder.lotSize = lot;
+            builder.minQty = least;
+            builder.maxQty = most;
+        });
     }
 
     /** The same instrument with a currency and, unless it is cleared, a multiplier. */
     public InstrumentSpec valued(BigDecimal newMultiplier, String newCurrency) {
-        return new InstrumentSpec(
-                symbol,
-                name,
-                kind,
-                priceDecimals,
-                tickSize,
-                qtyDecimals,
-                lotSize,
-                minQty,
-                maxQty,
-                priceBandPct,
-                clearing,
-                isAsset,
-                maxPriceAgeMs,
-                newMultiplier,
-                newCurrency);
+        return with(builder -> {
+            builder.multiplier = newMultiplier;
+            builder.currency = newCurrency;
+        });
     }
 
     /** Whether its prices become stale with age. */
@@ -277,6 +245,43 @@ public record InstrumentSpec(
     private static void check(boolean isRight, String what, long value) {
         if (!isRight) {
             throw new IllegalArgumentException(what + " is out of range: " + value);
+        }
+    }
+
+    private InstrumentSpec with(Consumer<Builder> change) {
+        Builder builder = new Builder();
+        change.accept(builder);
+        return builder.build();
+    }
+
+    /** The components that can be changed, starting from this record's values. */
+    private final class Builder {
+        private long tickSize = tickSize();
+        private long lotSize = lotSize();
+        private long minQty = minQty();
+        private long maxQty = maxQty();
+        private ClearingTerms clearing = clearing();
+        private int maxPriceAgeMs = maxPriceAgeMs();
+        private BigDecimal multiplier = multiplier();
+        private String currency = currency();
+
+        InstrumentSpec build() {
+            return new InstrumentSpec(
+                    symbol,
+                    name,
+                    kind,
+                    priceDecimals,
+                    tickSize,
+                    qtyDecimals,
+                    lotSize,
+                    minQty,
+                    maxQty,
+                    priceBandPct,
+                    clearing,
+                    isAsset,
+                    maxPriceAgeMs,
+                    multiplier,
+                    currency);
         }
     }
 }

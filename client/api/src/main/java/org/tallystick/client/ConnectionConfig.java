@@ -2,6 +2,7 @@ package org.tallystick.client;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.access.ClientKey;
@@ -187,7 +188,7 @@ public record ConnectionConfig(
      * @return the changed configuration
      */
     public ConnectionConfig responsesTo(String channel) {
-        return with(channel, newLeaderTimeout, reconnection);
+        return with(builder -> builder.egressChannel = channel);
     }
 
     /**
@@ -197,7 +198,7 @@ public record ConnectionConfig(
      * @return the changed configuration
      */
     public ConnectionConfig newLeaderTimeout(Duration limit) {
-        return with(egressChannel, limit, reconnection);
+        return with(builder -> builder.newLeaderTimeout = limit);
     }
 
     /**
@@ -207,7 +208,47 @@ public record ConnectionConfig(
      * @return the changed configuration
      */
     public ConnectionConfig reconnection(Reconnection policy) {
-        return with(egressChannel, newLeaderTimeout, policy);
+        return with(builder -> builder.reconnection = policy);
+    }
+
+    /**
+     * Changes how requests reach the exchange.
+     *
+     * @param channel Aeron channel: {@code aeron:ipc}, or {@code aeron:udp} with endpoints
+     * @return the changed configuration
+     */
+    public ConnectionConfig ingressChannel(String channel) {
+        return with(builder -> builder.ingressChannel = channel);
+    }
+
+    /**
+     * Changes the Aeron stream of the answers.
+     *
+     * @param streamId over shared memory unique among the connections of a driver
+     * @return the changed configuration
+     */
+    public ConnectionConfig egressStreamId(int streamId) {
+        return with(builder -> builder.egressStreamId = streamId);
+    }
+
+    /**
+     * Changes how long the first connect, and a wait for a session, may take.
+     *
+     * @param limit 10 s by default
+     * @return the changed configuration
+     */
+    public ConnectionConfig timeout(Duration limit) {
+        return with(builder -> builder.timeout = limit);
+    }
+
+    /**
+     * Changes how the connection waits.
+     *
+     * @param strategy for the connection's thread
+     * @return the changed configuration
+     */
+    public ConnectionConfig idle(IdleStrategy strategy) {
+        return with(builder -> builder.idle = strategy);
     }
 
     /**
@@ -217,19 +258,7 @@ public record ConnectionConfig(
      * @return the changed configuration
      */
     public ConnectionConfig key(ClientKey newKey) {
-        return new ConnectionConfig(
-                aeronFolder,
-                ingressChannel,
-                ingressEndpoints,
-                egressChannel,
-                egressStreamId,
-                principal,
-                timeout,
-                idle,
-                newLeaderTimeout,
-                reconnection,
-                newKey,
-                shard);
+        return with(builder -> builder.key = newKey);
     }
 
     /**
@@ -239,36 +268,7 @@ public record ConnectionConfig(
      * @return the changed configuration
      */
     public ConnectionConfig shard(int number) {
-        return new ConnectionConfig(
-                aeronFolder,
-                ingressChannel,
-                ingressEndpoints,
-                egressChannel,
-                egressStreamId,
-                principal,
-                timeout,
-                idle,
-                newLeaderTimeout,
-                reconnection,
-                key,
-                number);
-    }
-
-    /** The same exchange, with what can be refined. */
-    private ConnectionConfig with(String channel, Duration limit, Reconnection policy) {
-        return new ConnectionConfig(
-                aeronFolder,
-                ingressChannel,
-                ingressEndpoints,
-                channel,
-                egressStreamId,
-                principal,
-                timeout,
-                idle,
-                limit,
-                policy,
-                key,
-                shard);
+        return with(builder -> builder.shard = number);
     }
 
     void validate() {
@@ -283,6 +283,41 @@ public record ConnectionConfig(
         reconnection.validate();
         if (shard < ANY_SHARD || shard > MessageLimits.MAX_SHARD) {
             throw new IllegalArgumentException("shard " + shard + " is not within 0 to " + MessageLimits.MAX_SHARD);
+        }
+    }
+
+    private ConnectionConfig with(Consumer<Builder> change) {
+        Builder builder = new Builder();
+        change.accept(builder);
+        return builder.build();
+    }
+
+    /** The components that can be changed, starting from this record's values. */
+    private final class Builder {
+        private String ingressChannel = ingressChannel();
+        private String egressChannel = egressChannel();
+        private int egressStreamId = egressStreamId();
+        private Duration timeout = timeout();
+        private IdleStrategy idle = idle();
+        private Duration newLeaderTimeout = newLeaderTimeout();
+        private Reconnection reconnection = reconnection();
+        private ClientKey key = key();
+        private int shard = shard();
+
+        ConnectionConfig build() {
+            return new ConnectionConfig(
+                    aeronFolder,
+                    ingressChannel,
+                    ingressEndpoints,
+                    egressChannel,
+                    egressStreamId,
+                    principal,
+                    timeout,
+                    idle,
+                    newLeaderTimeout,
+                    reconnection,
+                    key,
+                    shard);
         }
     }
 }

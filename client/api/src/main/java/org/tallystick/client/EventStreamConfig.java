@@ -4,6 +4,7 @@ import io.aeron.archive.client.AeronArchive;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.access.ClientKey;
@@ -227,7 +228,7 @@ public record EventStreamConfig(
      * @return the changed configuration
      */
     public EventStreamConfig checkpoint(Checkpoint place) {
-        return with(archives, responseChannel, replayChannel, place, fromSeq, topics, timeout, stallTimeout);
+        return with(builder -> builder.checkpoint = place);
     }
 
     /**
@@ -259,7 +260,7 @@ public record EventStreamConfig(
      * @return the changed configuration
      */
     public EventStreamConfig fromSeq(long seq) {
-        return with(archives, responseChannel, replayChannel, checkpoint, seq, topics, timeout, stallTimeout);
+        return with(builder -> builder.fromSeq = seq);
     }
 
     /**
@@ -269,7 +270,7 @@ public record EventStreamConfig(
      * @return the changed configuration
      */
     public EventStreamConfig topics(long bits) {
-        return with(archives, responseChannel, replayChannel, checkpoint, fromSeq, bits, timeout, stallTimeout);
+        return with(builder -> builder.topics = bits);
     }
 
     /**
@@ -279,7 +280,7 @@ public record EventStreamConfig(
      * @return the changed configuration
      */
     public EventStreamConfig archives(List<String> channels) {
-        return with(channels, responseChannel, replayChannel, checkpoint, fromSeq, topics, timeout, stallTimeout);
+        return with(builder -> builder.archives = channels);
     }
 
     /**
@@ -289,7 +290,10 @@ public record EventStreamConfig(
      * @return the changed configuration
      */
     public EventStreamConfig responsesTo(String channel) {
-        return with(archives, channel, channel, checkpoint, fromSeq, topics, timeout, stallTimeout);
+        return with(builder -> {
+            builder.responseChannel = channel;
+            builder.replayChannel = channel;
+        });
     }
 
     /**
@@ -299,7 +303,7 @@ public record EventStreamConfig(
      * @return the changed configuration
      */
     public EventStreamConfig timeout(Duration limit) {
-        return with(archives, responseChannel, replayChannel, checkpoint, fromSeq, topics, limit, stallTimeout);
+        return with(builder -> builder.timeout = limit);
     }
 
     /**
@@ -309,7 +313,23 @@ public record EventStreamConfig(
      * @return the changed configuration
      */
     public EventStreamConfig stallTimeout(Duration limit) {
-        return with(archives, responseChannel, replayChannel, checkpoint, fromSeq, topics, timeout, limit);
+        return with(builder -> builder.stallTimeout = limit);
+    }
+
+    /**
+     * Changes the Aeron streams. Over shared memory, the last two must be unique among the clients of a driver.
+     *
+     * @param request  stream to the archives
+     * @param response stream of the archives' answers
+     * @param replay   stream of the events
+     * @return the changed configuration
+     */
+    public EventStreamConfig streamIds(int request, int response, int replay) {
+        return with(builder -> {
+            builder.requestStreamId = request;
+            builder.responseStreamId = response;
+            builder.replayStreamId = replay;
+        });
     }
 
     /**
@@ -319,22 +339,7 @@ public record EventStreamConfig(
      * @return the changed configuration
      */
     public EventStreamConfig key(ClientKey newKey) {
-        return new EventStreamConfig(
-                aeronFolder,
-                archives,
-                requestStreamId,
-                responseChannel,
-                responseStreamId,
-                replayChannel,
-                replayStreamId,
-                checkpoint,
-                fromSeq,
-                topics,
-                timeout,
-                idle,
-                stallTimeout,
-                newKey,
-                feeds);
+        return with(builder -> builder.key = newKey);
     }
 
     /**
@@ -344,22 +349,7 @@ public record EventStreamConfig(
      * @return the changed configuration
      */
     public EventStreamConfig idle(IdleStrategy strategy) {
-        return new EventStreamConfig(
-                aeronFolder,
-                archives,
-                requestStreamId,
-                responseChannel,
-                responseStreamId,
-                replayChannel,
-                replayStreamId,
-                checkpoint,
-                fromSeq,
-                topics,
-                timeout,
-                strategy,
-                stallTimeout,
-                key,
-                feeds);
+        return with(builder -> builder.idle = strategy);
     }
 
     /**
@@ -371,50 +361,7 @@ public record EventStreamConfig(
      */
     public EventStreamConfig feeds(List<String> addresses) {
         addresses.forEach(FeedAddress::check);
-        return new EventStreamConfig(
-                aeronFolder,
-                archives,
-                requestStreamId,
-                responseChannel,
-                responseStreamId,
-                replayChannel,
-                replayStreamId,
-                checkpoint,
-                fromSeq,
-                topics,
-                timeout,
-                idle,
-                stallTimeout,
-                key,
-                List.copyOf(addresses));
-    }
-
-    /** The same for the same driver, with what can be refined. */
-    private EventStreamConfig with(
-            List<String> newArchives,
-            String newResponseChannel,
-            String newReplayChannel,
-            Checkpoint newCheckpoint,
-            long newFromSeq,
-            long newTopics,
-            Duration newTimeout,
-            Duration newStallTimeout) {
-        return new EventStreamConfig(
-                aeronFolder,
-                newArchives,
-                requestStreamId,
-                newResponseChannel,
-                responseStreamId,
-                newReplayChannel,
-                replayStreamId,
-                newCheckpoint,
-                newFromSeq,
-                newTopics,
-                newTimeout,
-                idle,
-                newStallTimeout,
-                key,
-                feeds);
+        return with(builder -> builder.feeds = List.copyOf(addresses));
     }
 
     /** {@return whether it leads to binary gateways, which serve a participant's view but not the event stream} */
@@ -465,6 +412,49 @@ public record EventStreamConfig(
          */
         public Checkpoint(long position, long nextSeq, long runningHash) {
             this(position, nextSeq, runningHash, true);
+        }
+    }
+
+    private EventStreamConfig with(Consumer<Builder> change) {
+        Builder builder = new Builder();
+        change.accept(builder);
+        return builder.build();
+    }
+
+    /** The components that can be changed, starting from this record's values. */
+    private final class Builder {
+        private List<String> archives = archives();
+        private int requestStreamId = requestStreamId();
+        private String responseChannel = responseChannel();
+        private int responseStreamId = responseStreamId();
+        private String replayChannel = replayChannel();
+        private int replayStreamId = replayStreamId();
+        private Checkpoint checkpoint = checkpoint();
+        private long fromSeq = fromSeq();
+        private long topics = topics();
+        private Duration timeout = timeout();
+        private IdleStrategy idle = idle();
+        private Duration stallTimeout = stallTimeout();
+        private ClientKey key = key();
+        private List<String> feeds = feeds();
+
+        EventStreamConfig build() {
+            return new EventStreamConfig(
+                    aeronFolder,
+                    archives,
+                    requestStreamId,
+                    responseChannel,
+                    responseStreamId,
+                    replayChannel,
+                    replayStreamId,
+                    checkpoint,
+                    fromSeq,
+                    topics,
+                    timeout,
+                    idle,
+                    stallTimeout,
+                    key,
+                    feeds);
         }
     }
 }

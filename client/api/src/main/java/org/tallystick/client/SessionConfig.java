@@ -2,6 +2,7 @@ package org.tallystick.client;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 
@@ -71,7 +72,7 @@ public record SessionConfig(
      * @return the changed configuration
      */
     public SessionConfig fromReportSeq(long reportSeq) {
-        return with(reportSeq, maxUnacknowledged, retryAfter, idleInterval, maxAge);
+        return with(builder -> builder.fromReportSeq = reportSeq);
     }
 
     /**
@@ -81,7 +82,7 @@ public record SessionConfig(
      * @return the changed configuration
      */
     public SessionConfig maxUnacknowledged(int messages) {
-        return with(fromReportSeq, messages, retryAfter, idleInterval, maxAge);
+        return with(builder -> builder.maxUnacknowledged = messages);
     }
 
     /**
@@ -91,7 +92,7 @@ public record SessionConfig(
      * @return the changed configuration
      */
     public SessionConfig retryAfter(Duration silence) {
-        return with(fromReportSeq, maxUnacknowledged, silence, idleInterval, maxAge);
+        return with(builder -> builder.retryAfter = silence);
     }
 
     /**
@@ -101,7 +102,7 @@ public record SessionConfig(
      * @return the changed configuration
      */
     public SessionConfig idleInterval(Duration silence) {
-        return with(fromReportSeq, maxUnacknowledged, retryAfter, silence, maxAge);
+        return with(builder -> builder.idleInterval = silence);
     }
 
     /**
@@ -114,7 +115,7 @@ public record SessionConfig(
      * @return the changed configuration
      */
     public SessionConfig maxAge(Duration age) {
-        return with(fromReportSeq, maxUnacknowledged, retryAfter, idleInterval, age);
+        return with(builder -> builder.maxAge = age);
     }
 
     /**
@@ -126,17 +127,10 @@ public record SessionConfig(
      * @return the changed configuration
      */
     public SessionConfig cancelOnDisconnect(CancelOnDisconnect mode, Duration window) {
-        return new SessionConfig(
-                participant,
-                session,
-                fromReportSeq,
-                mode,
-                window,
-                maxUnacknowledged,
-                bufferLength,
-                retryAfter,
-                idleInterval,
-                maxAge);
+        return with(builder -> {
+            builder.cancelOnDisconnect = mode;
+            builder.cancelWindow = window;
+        });
     }
 
     SessionConfig forCancelOnExit() {
@@ -146,26 +140,6 @@ public record SessionConfig(
                     + cancelOnDisconnect + " with a window of " + cancelWindow.toMillis() + " ms");
         }
         return cancelOnDisconnect(CancelOnDisconnect.BOTH, Duration.ZERO);
-    }
-
-    /** The same session, with what can be refined. */
-    private SessionConfig with(
-            long newFromReportSeq,
-            int newMaxUnacknowledged,
-            Duration newRetryAfter,
-            Duration newIdleInterval,
-            Duration newMaxAge) {
-        return new SessionConfig(
-                participant,
-                session,
-                newFromReportSeq,
-                cancelOnDisconnect,
-                cancelWindow,
-                newMaxUnacknowledged,
-                bufferLength,
-                newRetryAfter,
-                newIdleInterval,
-                newMaxAge);
     }
 
     void validate() {
@@ -188,6 +162,37 @@ public record SessionConfig(
         if (!name.matches("[!-~]{1," + MessageLimits.MAX_NAME_LENGTH + "}")) {
             throw new IllegalArgumentException(what + " has to be 1 to " + MessageLimits.MAX_NAME_LENGTH
                     + " printable ASCII characters without spaces: '" + name + "'");
+        }
+    }
+
+    private SessionConfig with(Consumer<Builder> change) {
+        Builder builder = new Builder();
+        change.accept(builder);
+        return builder.build();
+    }
+
+    /** The components that can be changed, starting from this record's values. */
+    private final class Builder {
+        private long fromReportSeq = fromReportSeq();
+        private CancelOnDisconnect cancelOnDisconnect = cancelOnDisconnect();
+        private Duration cancelWindow = cancelWindow();
+        private int maxUnacknowledged = maxUnacknowledged();
+        private Duration retryAfter = retryAfter();
+        private Duration idleInterval = idleInterval();
+        private Duration maxAge = maxAge();
+
+        SessionConfig build() {
+            return new SessionConfig(
+                    participant,
+                    session,
+                    fromReportSeq,
+                    cancelOnDisconnect,
+                    cancelWindow,
+                    maxUnacknowledged,
+                    bufferLength,
+                    retryAfter,
+                    idleInterval,
+                    maxAge);
         }
     }
 }

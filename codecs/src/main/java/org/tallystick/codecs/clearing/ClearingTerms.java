@@ -5,6 +5,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.tallystick.codecs.types.ClearingKind;
@@ -83,32 +84,12 @@ public record ClearingTerms(
 
     /** The same parameters with timed marks. */
     public ClearingTerms withMarkInterval(int intervalMs) {
-        return new ClearingTerms(
-                kind,
-                quoteAssetId,
-                baseAssetId,
-                multiplier,
-                makerFeePpm,
-                takerFeePpm,
-                tiers,
-                intervalMs,
-                houseRangePpm,
-                maxPositions);
+        return with(builder -> builder.markIntervalMs = intervalMs);
     }
 
     /** The same parameters with another multiplier. */
     public ClearingTerms withMultiplier(BigDecimal size) {
-        return new ClearingTerms(
-                kind,
-                quoteAssetId,
-                baseAssetId,
-                size,
-                makerFeePpm,
-                takerFeePpm,
-                tiers,
-                markIntervalMs,
-                houseRangePpm,
-                maxPositions);
+        return with(builder -> builder.multiplier = size);
     }
 
     /** Whether it is a future or a perpetual. */
@@ -185,16 +166,37 @@ public record ClearingTerms(
 
     /** The same with other fees. One that is absent stays. */
     public ClearingTerms withFees(int makerPpm, int takerPpm) {
-        return new ClearingTerms(
-                kind,
-                quoteAssetId,
-                baseAssetId,
-                multiplier,
-                makerPpm == ABSENT ? makerFeePpm : makerPpm,
-                takerPpm == ABSENT ? takerFeePpm : takerPpm,
-                tiers,
-                markIntervalMs,
-                houseRangePpm,
-                maxPositions);
+        return with(builder -> {
+            builder.makerFeePpm = makerPpm == ABSENT ? makerFeePpm : makerPpm;
+            builder.takerFeePpm = takerPpm == ABSENT ? takerFeePpm : takerPpm;
+        });
+    }
+
+    private ClearingTerms with(Consumer<Builder> change) {
+        Builder builder = new Builder();
+        change.accept(builder);
+        return builder.build();
+    }
+
+    /** The components that can be changed, starting from this record's values. */
+    private final class Builder {
+        private BigDecimal multiplier = multiplier();
+        private int makerFeePpm = makerFeePpm();
+        private int takerFeePpm = takerFeePpm();
+        private int markIntervalMs = markIntervalMs();
+
+        ClearingTerms build() {
+            return new ClearingTerms(
+                    kind,
+                    quoteAssetId,
+                    baseAssetId,
+                    multiplier,
+                    makerFeePpm,
+                    takerFeePpm,
+                    tiers,
+                    markIntervalMs,
+                    houseRangePpm,
+                    maxPositions);
+        }
     }
 }
