@@ -33,7 +33,7 @@ public final class BookFactory {
 
     private static Instruments instruments(BookTerms terms) {
         return new Instruments(IntStream.rangeClosed(1, terms.instruments())
-                .mapToObj(id -> new InstrumentSpec(
+                .mapToObj(id -> InstrumentSpec.of(
                         "BENCH" + id, terms.priceDecimals(), terms.tickSize(), terms.qtyDecimals(), terms.lotSize()))
                 .toList());
     }

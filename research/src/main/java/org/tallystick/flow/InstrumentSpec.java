@@ -68,99 +68,9 @@ public record InstrumentSpec(
         check(clearing != null || multiplier.signum() > 0, "multiplier", multiplier.longValue());
     }
 
-    /** One without a multiplier and a currency of its own. */
-    public InstrumentSpec(
-            String symbol,
-            String name,
-            InstrumentKind kind,
-            int priceDecimals,
-            long tickSize,
-            int qtyDecimals,
-            long lotSize,
-            long minQty,
-            long maxQty,
-            long priceBandPct,
-            ClearingTerms clearing,
-            boolean isAsset,
-            int maxPriceAgeMs) {
-        this(
-                symbol,
-                name,
-                kind,
-                priceDecimals,
-                tickSize,
-                qtyDecimals,
-                lotSize,
-                minQty,
-                maxQty,
-                priceBandPct,
-                clearing,
-                isAsset,
-                maxPriceAgeMs,
-                BigDecimal.ONE,
-                "");
-    }
-
-    /** One without a price age. */
-    public InstrumentSpec(
-            String symbol,
-            String name,
-            InstrumentKind kind,
-            int priceDecimals,
-            long tickSize,
-            int qtyDecimals,
-            long lotSize,
-            long minQty,
-            long maxQty,
-            long priceBandPct,
-            ClearingTerms clearing,
-            boolean isAsset) {
-        this(
-                symbol,
-                name,
-                kind,
-                priceDecimals,
-                tickSize,
-                qtyDecimals,
-                lotSize,
-                minQty,
-                maxQty,
-                priceBandPct,
-                clearing,
-                isAsset,
-                ClearingTerms.ABSENT);
-    }
-
-    /** An instrument that knows no money. */
-    public InstrumentSpec(
-            String symbol,
-            String name,
-            InstrumentKind kind,
-            int priceDecimals,
-            long tickSize,
-            int qtyDecimals,
-            long lotSize,
-            long minQty,
-            long maxQty,
-            long priceBandPct) {
-        this(
-                symbol,
-                name,
-                kind,
-                priceDecimals,
-                tickSize,
-                qtyDecimals,
-                lotSize,
-                minQty,
-                maxQty,
-                priceBandPct,
-                null,
-                false);
-    }
-
-    /** An instrument with nothing beyond what a file must say. */
-    public InstrumentSpec(String symbol, int priceDecimals, long tickSize, int qtyDecimals, long lotSize) {
-        this(
+    /** A spot instrument with only the values that a file must state. */
+    public static InstrumentSpec of(String symbol, int priceDecimals, long tickSize, int qtyDecimals, long lotSize) {
+        return new InstrumentSpec(
                 symbol,
                 "",
                 InstrumentKind.SPOT,
@@ -170,13 +80,32 @@ public record InstrumentSpec(
                 lotSize,
                 lotSize,
                 greatestMultiple(lotSize),
-                FlowRow.ABSENT);
+                FlowRow.ABSENT,
+                null,
+                false,
+                ClearingTerms.ABSENT,
+                BigDecimal.ONE,
+                "");
     }
 
     /** An asset whose smallest unit has so many decimals. */
     public static InstrumentSpec asset(String symbol, int decimals) {
         return new InstrumentSpec(
-                symbol, "", InstrumentKind.SPOT, 0, 1, decimals, 1, 1, Long.MAX_VALUE, FlowRow.ABSENT, null, true);
+                symbol,
+                "",
+                InstrumentKind.SPOT,
+                0,
+                1,
+                decimals,
+                1,
+                1,
+                Long.MAX_VALUE,
+                FlowRow.ABSENT,
+                null,
+                true,
+                ClearingTerms.ABSENT,
+                BigDecimal.ONE,
+                "");
     }
 
     /** The same instrument with these terms of clearing, or with none for null. */
@@ -190,6 +119,15 @@ public record InstrumentSpec(
             builder.clearing = terms;
             builder.maxPriceAgeMs = priceAgeMs;
             builder.multiplier = clearing == null ? multiplier : BigDecimal.ONE;
+        });
+    }
+
+    /** The same instrument with another name, kind and price band. */
+    public InstrumentSpec described(String newName, InstrumentKind newKind, long bandPct) {
+        return with(builder -> {
+            builder.name = newName;
+            builder.kind = newKind;
+            builder.priceBandPct = bandPct;
         });
     }
 
@@ -256,10 +194,13 @@ public record InstrumentSpec(
 
     /** The components that can be changed, starting from this record's values. */
     private final class Builder {
+        private String name = name();
+        private InstrumentKind kind = kind();
         private long tickSize = tickSize();
         private long lotSize = lotSize();
         private long minQty = minQty();
         private long maxQty = maxQty();
+        private long priceBandPct = priceBandPct();
         private ClearingTerms clearing = clearing();
         private int maxPriceAgeMs = maxPriceAgeMs();
         private BigDecimal multiplier = multiplier();

@@ -210,16 +210,11 @@ public final class InstrumentsFile {
         if (maxQty / lotSize * lotSize < minQty) {
             throw rows.unexpected(MAX_QTY, "such that a multiple of lot_size lies between min_qty and it");
         }
-        return new InstrumentSpec(
-                        symbol,
+        return InstrumentSpec.of(symbol, priceDecimals, positive(rows, TICK_SIZE, priceDecimals), qtyDecimals, lotSize)
+                .sized(positive(rows, TICK_SIZE, priceDecimals), lotSize, minQty, maxQty)
+                .described(
                         rows.userText(NAME),
                         "SPREAD".equals(kind) ? InstrumentKind.SPREAD : InstrumentKind.SPOT,
-                        priceDecimals,
-                        positive(rows, TICK_SIZE, priceDecimals),
-                        qtyDecimals,
-                        lotSize,
-                        minQty,
-                        maxQty,
                         rows.isMissing(PRICE_BAND_PCT)
                                 ? FlowRow.ABSENT
                                 : positive(rows, PRICE_BAND_PCT, InstrumentSpec.BAND_DECIMALS))

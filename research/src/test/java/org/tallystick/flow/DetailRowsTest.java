@@ -20,7 +20,7 @@ import org.tallystick.flow.run.FlowMarket;
 final class DetailRowsTest {
     private static final String HEADER = "time_ns,action,symbol,cl_ord_id,side,type,price,qty,";
     private static final Instruments INSTRUMENTS =
-            new Instruments(List.of(new InstrumentSpec("ABC", 2, 1, 0, 1), new InstrumentSpec("XYZ", 1, 5, 3, 1)));
+            new Instruments(List.of(InstrumentSpec.of("ABC", 2, 1, 0, 1), InstrumentSpec.of("XYZ", 1, 5, 3, 1)));
 
     @TempDir
     private Path folder;

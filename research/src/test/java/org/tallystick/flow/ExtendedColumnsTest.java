@@ -84,7 +84,7 @@ final class ExtendedColumnsTest {
 
     private FileCheck.Finding check(String rest) throws IOException {
         Path instruments = folder.resolve("instruments.csv");
-        InstrumentsFile.write(instruments, new Instruments(List.of(new InstrumentSpec("ABC", 2, 1, 0, 1))));
+        InstrumentsFile.write(instruments, new Instruments(List.of(InstrumentSpec.of("ABC", 2, 1, 0, 1))));
         return FileCheck.of(
                 Files.writeString(folder.resolve("flow.csv"), HEADER + rest + "\n"),
                 instruments,

@@ -18,7 +18,7 @@ import org.tallystick.testing.Fuzzing;
 /** Any bytes as a flow, any bytes as an instruments file. {@code scripts/fuzz.sh} searches on. */
 class FlowFuzzTest {
     private static final Instruments INSTRUMENTS =
-            new Instruments(List.of(new InstrumentSpec("ABC", 2, 1, 0, 1), new InstrumentSpec("XYZ", 4, 5, 2, 10)));
+            new Instruments(List.of(InstrumentSpec.of("ABC", 2, 1, 0, 1), InstrumentSpec.of("XYZ", 4, 5, 2, 10)));
 
     static Stream<byte[]> flows() {
         return Stream.of(

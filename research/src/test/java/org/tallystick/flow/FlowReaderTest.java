@@ -30,7 +30,7 @@ final class FlowReaderTest {
     private static final String FULL_HEADER =
             "time_ns,action,symbol,account,cl_ord_id,side,type,tif,price,stop_price,qty,display_qty,flags\n";
     private static final Instruments INSTRUMENTS =
-            new Instruments(List.of(new InstrumentSpec("ABC", 2, 1, 0, 1), new InstrumentSpec("XY/Z", 4, 5, 6, 100)));
+            new Instruments(List.of(InstrumentSpec.of("ABC", 2, 1, 0, 1), InstrumentSpec.of("XY/Z", 4, 5, 6, 100)));
 
     @TempDir
     private Path folder;

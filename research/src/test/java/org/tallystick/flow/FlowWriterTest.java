@@ -21,7 +21,7 @@ import org.tallystick.testing.Seeded;
 
 final class FlowWriterTest {
     private static final Instruments INSTRUMENTS =
-            new Instruments(List.of(new InstrumentSpec("ABC", 2, 1, 0, 1), new InstrumentSpec("XY/Z", 4, 5, 6, 100)));
+            new Instruments(List.of(InstrumentSpec.of("ABC", 2, 1, 0, 1), InstrumentSpec.of("XY/Z", 4, 5, 6, 100)));
     private static final FlowColumn[] OPTIONAL = {
         FlowColumn.ACCOUNT, FlowColumn.TIF, FlowColumn.STOP_PRICE, FlowColumn.DISPLAY_QTY, FlowColumn.FLAGS
     };

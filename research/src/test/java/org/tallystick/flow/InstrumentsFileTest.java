@@ -26,8 +26,8 @@ final class InstrumentsFileTest {
         final Instruments instruments = read(HEADER + "600519,2,0.01,0,1\nBTC/USD,1,0.5,8,0.00001\n");
 
         assertEquals(2, instruments.count());
-        assertEquals(new InstrumentSpec("600519", 2, 1, 0, 1), instruments.get(0));
-        assertEquals(new InstrumentSpec("BTC/USD", 1, 5, 8, 1000), instruments.get(1));
+        assertEquals(InstrumentSpec.of("600519", 2, 1, 0, 1), instruments.get(0));
+        assertEquals(InstrumentSpec.of("BTC/USD", 1, 5, 8, 1000), instruments.get(1));
         assertEquals(1000, instruments.get(1).minQty());
         assertEquals(9_223_372_036_854_775_000L, instruments.get(1).maxQty());
         assertEquals(1, instruments.find("BTC/USD"));
@@ -37,7 +37,9 @@ final class InstrumentsFileTest {
     @Test
     void shouldReadWhatMayBeThere() throws IOException {
         assertEquals(
-                new InstrumentSpec("A", "Kweichow Moutai", InstrumentKind.SPOT, 2, 1, 0, 100, 200, 5000, 1050),
+                InstrumentSpec.of("A", 2, 1, 0, 100)
+                        .sized(1, 100, 200, 5000)
+                        .described("Kweichow Moutai", InstrumentKind.SPOT, 1050),
                 read(FULL_HEADER + "A,2,0.01,0,100,Kweichow Moutai,SPOT,200,5000,10.5\n")
                         .get(0));
     }
@@ -52,16 +54,20 @@ final class InstrumentsFileTest {
 
     @Test
     void shouldGiveBackWhatWasWritten() throws IOException {
-        final Instruments few = new Instruments(List.of(new InstrumentSpec("A", 2, 5, 0, 1)));
+        final Instruments few = new Instruments(List.of(InstrumentSpec.of("A", 2, 5, 0, 1)));
         final Path file = folder.resolve("written.csv");
         InstrumentsFile.write(file, few);
         assertEquals(HEADER + "A,2,0.05,0,1\n", Files.readString(file));
 
         final Instruments many = new Instruments(List.of(
-                new InstrumentSpec("A", 2, 5, 0, 1),
-                new InstrumentSpec("B", "Bee", InstrumentKind.SPOT, 4, 5, 6, 100, 200, 5000, 1050),
-                new InstrumentSpec("C", 18, 1, 18, 1),
-                new InstrumentSpec("D", "", InstrumentKind.SPREAD, 2, 5, 0, 1, 1, Long.MAX_VALUE, FlowRow.ABSENT)));
+                InstrumentSpec.of("A", 2, 5, 0, 1),
+                InstrumentSpec.of("B", 4, 5, 6, 100)
+                        .sized(5, 100, 200, 5000)
+                        .described("Bee", InstrumentKind.SPOT, 1050),
+                InstrumentSpec.of("C", 18, 1, 18, 1),
+                InstrumentSpec.of("D", 2, 5, 0, 1)
+                        .sized(5, 1, 1, Long.MAX_VALUE)
+                        .described("", InstrumentKind.SPREAD, FlowRow.ABSENT)));
         InstrumentsFile.write(file, many);
         assertEquals(many.all(), InstrumentsFile.read(file).all());
     }
@@ -111,9 +117,9 @@ final class InstrumentsFileTest {
 
     @Test
     void shouldRefuseDoubleSymbolsInMemory() {
-        final InstrumentSpec spec = new InstrumentSpec("A", 2, 1, 0, 1);
+        final InstrumentSpec spec = InstrumentSpec.of("A", 2, 1, 0, 1);
         assertThrows(IllegalArgumentException.class, () -> new Instruments(List.of(spec, spec)));
-        assertThrows(IllegalArgumentException.class, () -> new InstrumentSpec("A", 2, 0, 0, 1));
+        assertThrows(IllegalArgumentException.class, () -> InstrumentSpec.of("A", 2, 0, 0, 1));
     }
 
     private void assertFault(final String csv, final String problem) {

@@ -110,7 +110,8 @@ final class SpreadsheetTextTest {
     }
 
     private static Instruments spread(String symbol, String name) {
-        return new Instruments(
-                List.of(new InstrumentSpec(symbol, name, InstrumentKind.SPREAD, 2, 1, 0, 1, 1, 1_000, FlowRow.ABSENT)));
+        return new Instruments(List.of(InstrumentSpec.of(symbol, 2, 1, 0, 1)
+                .sized(1, 1, 1, 1_000)
+                .described(name, InstrumentKind.SPREAD, FlowRow.ABSENT)));
     }
 }

@@ -181,15 +181,12 @@ public final class TestNode implements AutoCloseable, ConnectionListener, Sessio
 
     private void connect() {
         connection = ExchangeConnection.connect(
-                new ConnectionConfig(
-                        node.aeronFolder(),
-                        CommonContext.IPC_CHANNEL,
-                        null,
-                        egressChannel,
-                        EGRESS_STREAM_ID,
-                        OPERATOR,
-                        TIMEOUT,
-                        idle),
+                ConnectionConfig.of(node.aeronFolder(), null, OPERATOR)
+                        .ingressChannel(CommonContext.IPC_CHANNEL)
+                        .responsesTo(egressChannel)
+                        .egressStreamId(EGRESS_STREAM_ID)
+                        .timeout(TIMEOUT)
+                        .idle(idle),
                 this);
     }
 

@@ -34,7 +34,8 @@ public final class JoinedSource implements NodeSource {
                 held.sessionId(),
                 held.streamId(),
                 held.channel(),
-                held.descriptorOffset());
+                held.descriptorOffset(),
+                null);
     }
 
     /**

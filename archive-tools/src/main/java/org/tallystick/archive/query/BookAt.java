@@ -38,44 +38,6 @@ public record BookAt(
         List<Attachment> sessions,
         @JsonInclude(JsonInclude.Include.NON_NULL) Iterable<RestingOrder> openOrders,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> money) {
-    /** Without balances and positions. */
-    public BookAt(
-            Wish wish,
-            String asked,
-            long logPosition,
-            String logTime,
-            long logTimeNs,
-            String engineTime,
-            Long engineTimeNs,
-            long eventSeq,
-            long eventPosition,
-            String runningHash,
-            String start,
-            long replayed,
-            List<String> notes,
-            List<Book> instruments,
-            List<Attachment> sessions,
-            Iterable<RestingOrder> openOrders) {
-        this(
-                wish,
-                asked,
-                logPosition,
-                logTime,
-                logTimeNs,
-                engineTime,
-                engineTimeNs,
-                eventSeq,
-                eventPosition,
-                runningHash,
-                start,
-                replayed,
-                notes,
-                instruments,
-                sessions,
-                openOrders,
-                List.of());
-    }
-
     /** What is wanted: the only instrument if none is named, all levels if 0, open orders if an owner is named. */
     public record Wish(
             List<String> symbols, int levels, boolean withOrders, String participant, String session, String account) {

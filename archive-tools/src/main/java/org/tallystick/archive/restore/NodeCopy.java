@@ -238,7 +238,8 @@ final class NodeCopy implements AutoCloseable {
                 of.sessionId(),
                 of.streamId(),
                 of.channel(),
-                Aeron.NULL_VALUE);
+                Aeron.NULL_VALUE,
+                null);
     }
 
     private static void check(NodeSource source, EventChain chain, Frames frame) {

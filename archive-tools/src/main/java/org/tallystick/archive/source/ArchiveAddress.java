@@ -14,10 +14,6 @@ import org.tallystick.node.Member;
 public record ArchiveAddress(String host, int port, ClientKey key) {
     private static final int GREATEST_PORT = 65_535;
 
-    public ArchiveAddress(String host, int port) {
-        this(host, port, null);
-    }
-
     public static ArchiveAddress of(Member member, ClientKey key) {
         return new ArchiveAddress(member.host(), parse(member.archive()).port, key);
     }
@@ -34,7 +30,7 @@ public record ArchiveAddress(String host, int port, ClientKey key) {
             if (port < 1 || port > GREATEST_PORT) {
                 throw new IllegalArgumentException("port " + port + " of '" + text + "' is not within 1 to 65535");
             }
-            return new ArchiveAddress(host, port);
+            return new ArchiveAddress(host, port, null);
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException("'" + text + "' is not HOST:PORT", e);
         }

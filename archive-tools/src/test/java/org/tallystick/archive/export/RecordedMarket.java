@@ -88,8 +88,10 @@ public final class RecordedMarket implements ConnectionListener, SessionListener
     /** The same; with money, it ends with some rows for each table of clearing and of changes. */
     public static void record(Path folder, long clusterId, long seed, int commands, boolean withMoney) {
         // Each change of the session waits for an answer, and so would for another thread.
-        try (EmbeddedExchange exchange =
-                EmbeddedExchange.launch(new EmbeddedConfig(folder, Durability.MEMORY, Threading.CALLER))) {
+        try (EmbeddedExchange exchange = EmbeddedExchange.launch(EmbeddedConfig.defaults()
+                .folder(folder)
+                .durability(Durability.MEMORY)
+                .threading(Threading.CALLER))) {
             new RecordedMarket(exchange, seed).run(clusterId, commands, withMoney);
         }
     }

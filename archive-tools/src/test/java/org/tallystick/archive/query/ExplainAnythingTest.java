@@ -49,7 +49,10 @@ class ExplainAnythingTest {
             }
         }
         Path node = temp.resolve("node");
-        EmbeddedConfig config = new EmbeddedConfig(node, Durability.MEMORY, Threading.CALLER);
+        EmbeddedConfig config = EmbeddedConfig.defaults()
+                .folder(node)
+                .durability(Durability.MEMORY)
+                .threading(Threading.CALLER);
         new SessionRunner(
                         new FlowRun(flow, instruments, temp.resolve("run"), 0),
                         () -> new EmbeddedAccess(config),

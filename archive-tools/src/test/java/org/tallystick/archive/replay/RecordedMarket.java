@@ -52,7 +52,10 @@ public final class RecordedMarket implements ConnectionListener, AutoCloseable {
 
     /** Starts an exchange on a folder without a past. */
     public RecordedMarket(Path folder, ClockMode clock) {
-        exchange = EmbeddedExchange.launch(new EmbeddedConfig(folder, Durability.MEMORY, Threading.CALLER));
+        exchange = EmbeddedExchange.launch(EmbeddedConfig.defaults()
+                .folder(folder)
+                .durability(Durability.MEMORY)
+                .threading(Threading.CALLER));
         idle = exchange.idleStrategy();
         alphas = exchange.connect("ALPHA", this);
         until(() -> alphas.sendGenesis(GenesisParameters.of(711, clock, "ALPHA")) > 0);

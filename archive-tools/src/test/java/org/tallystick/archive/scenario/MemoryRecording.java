@@ -32,7 +32,7 @@ final class MemoryRecording {
 
     MemoryRecording(long id, int termLength, int streamId) {
         recording = new Recording(
-                Path.of("memory"), id, 0, -1, 0, termLength, termLength, 8192, 1, streamId, "aeron:ipc", -1);
+                Path.of("memory"), id, 0, -1, 0, termLength, termLength, 8192, 1, streamId, "aeron:ipc", -1, null);
     }
 
     long add(DirectBuffer buffer, int offset, int length) {

@@ -25,7 +25,8 @@ public record PurgedNode(NodeSource node, long logBegin, long eventsBegin, long 
                 recording.sessionId(),
                 recording.streamId(),
                 recording.channel(),
-                recording.descriptorOffset());
+                recording.descriptorOffset(),
+                null);
     }
 
     @Override

@@ -17,6 +17,7 @@ import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.storage.HighWaterMarkFile;
 import org.tallystick.node.storage.Reseed;
 import org.tallystick.node.storage.StorageException;
+import org.tallystick.node.throttle.MessageRates;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
 import picocli.CommandLine.Command;
@@ -97,7 +98,7 @@ final class ReseedCommand extends ClusterCommands.ClusterJob {
                 "--members: ",
                 () -> NodeConfig.builder(folder)
                         .member(node, all)
-                        .access(new AccessConfig(null, List.of(), members.key()))
+                        .access(new AccessConfig(null, List.of(), members.key(), MessageRates.DEFAULT))
                         .build());
         options.reseedOverNetwork(config, this::warn, text -> say(List.of(node), text));
     }

@@ -77,7 +77,7 @@ final class DemoRuns {
     }
 
     private RunSummary run(FlowRun day, Durability level, long rate, FlowRun.Listener display) throws IOException {
-        EmbeddedConfig config = new EmbeddedConfig(null, level, EmbeddedConfig.Threading.CALLER);
+        EmbeddedConfig config = EmbeddedConfig.defaults().durability(level).threading(EmbeddedConfig.Threading.CALLER);
         display.onProgress(SessionRunner.SENDING, 0, 0);
         drawNs = System.nanoTime() + DRAW_INTERVAL_NS;
         FlowRun.Listener throttled = (stage, done, total) -> {

@@ -213,7 +213,8 @@ public final class FlowRunCommand extends TallyCommand {
             exchange = () -> new ClusterAccess(key == null ? way : way.key(key), running.durability());
         } else {
             Durability level = durability == null ? Durability.DISK : durability;
-            exchange = () -> new EmbeddedAccess(new EmbeddedConfig(dir, level, Threading.CALLER));
+            exchange = () -> new EmbeddedAccess(
+                    EmbeddedConfig.defaults().folder(dir).durability(level).threading(Threading.CALLER));
         }
         return new SessionRunner(run, exchange, rate == null ? 0 : rate, listener).run();
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.tallystick.node.local.ClusterStatus;
 import org.tallystick.node.local.NodeStatus;
@@ -28,9 +29,13 @@ final class ClusterTableTest {
                     512,
                     3,
                     1,
-                    new Market(1, 2, 40, 99, 2, 2),
+                    new Market(1, 2, 40, 99, 2, 2, Map.of()),
                     5 << 20,
-                    seconds(61)),
+                    seconds(61),
+                    null,
+                    NodeStatus.Clocks.NONE,
+                    null,
+                    NodeStatus.Site.NONE),
             new NodeStatus(
                     1,
                     812,
@@ -42,11 +47,31 @@ final class ClusterTableTest {
                     512,
                     0,
                     1,
-                    new Market(1, 2, 38, 95, 1, 2),
+                    new Market(1, 2, 38, 95, 1, 2, Map.of()),
                     5 << 20,
-                    seconds(9000)),
+                    seconds(9000),
+                    null,
+                    NodeStatus.Clocks.NONE,
+                    null,
+                    NodeStatus.Site.NONE),
             new NodeStatus(
-                    2, NONE, State.KILLED, Role.NONE, NONE, NONE, NONE, NONE, NONE, NONE, Market.NONE, 1 << 20, null)));
+                    2,
+                    NONE,
+                    State.KILLED,
+                    Role.NONE,
+                    NONE,
+                    NONE,
+                    NONE,
+                    NONE,
+                    NONE,
+                    NONE,
+                    Market.NONE,
+                    1 << 20,
+                    null,
+                    null,
+                    NodeStatus.Clocks.NONE,
+                    null,
+                    NodeStatus.Site.NONE)));
 
     private static Duration seconds(long seconds) {
         return Duration.ofSeconds(seconds);
@@ -66,7 +91,23 @@ final class ClusterTableTest {
     void shouldWarnBehindTheTable() {
         String warning = "room on the disk is running low";
         ClusterStatus status = new ClusterStatus(List.of(new NodeStatus(
-                0, 4711, State.UP, Role.LEADER, 2, 96, 96, 512, 3, 1, Market.NONE, 5 << 20, seconds(61), warning)));
+                0,
+                4711,
+                State.UP,
+                Role.LEADER,
+                2,
+                96,
+                96,
+                512,
+                3,
+                1,
+                Market.NONE,
+                5 << 20,
+                seconds(61),
+                warning,
+                NodeStatus.Clocks.NONE,
+                null,
+                NodeStatus.Site.NONE)));
 
         assertEquals(List.of("node 0: " + warning), ClusterTable.lines(status).subList(2, 3));
         assertTrue(ClusterTable.json(status).contains("\"warning\" : \"" + warning + "\""));

@@ -73,6 +73,23 @@ class SiteStatusTest {
     }
 
     private static NodeStatus node(int id, long pid, NodeStatus.State state, NodeStatus.Role role) {
-        return new NodeStatus(id, pid, state, role, 0, 0, 0, 0, 0, 0, NodeStatus.Market.NONE, 0, null);
+        return new NodeStatus(
+                id,
+                pid,
+                state,
+                role,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                NodeStatus.Market.NONE,
+                0,
+                null,
+                null,
+                NodeStatus.Clocks.NONE,
+                null,
+                NodeStatus.Site.NONE);
     }
 }

@@ -220,7 +220,7 @@ final class OrderFieldsTest {
                 3,NEW,ABC,1,B,LIMIT,1.00,10,%<s
                 """.formatted(field.flow(), value));
         InstrumentsFile.write(
-                folder.resolve("instruments.csv"), new Instruments(List.of(new InstrumentSpec("ABC", 2, 1, 0, 1))));
+                folder.resolve("instruments.csv"), new Instruments(List.of(InstrumentSpec.of("ABC", 2, 1, 0, 1))));
         Path node = folder.resolve(name);
         Typed.alone("flow run --mode embedded --durability memory --dir " + node + " --out " + node + "-out " + flow)
                 .done();

@@ -46,121 +46,6 @@ public record ConnectionConfig(
     private static final int EGRESS_STREAM_ID = 102;
 
     /**
-     * A connection to any shard.
-     *
-     * @param aeronFolder      folder of the media driver that the connection uses
-     * @param ingressChannel   Aeron channel to the exchange: {@code aeron:ipc}, or {@code aeron:udp} with endpoints
-     * @param ingressEndpoints members and their addresses
-     * @param egressChannel    Aeron channel of the answers
-     * @param egressStreamId   Aeron stream of the answers
-     * @param principal        name of the participant, printable ASCII of at most 24 characters
-     * @param timeout          of connecting the first time, and of waiting for a session
-     * @param idle             called while a method of the connection waits
-     * @param newLeaderTimeout how long the connection waits for a new leader before it is lost
-     * @param reconnection     what follows when the connection is lost
-     * @param key              proves who the connection is; null for none
-     */
-    public ConnectionConfig(
-            String aeronFolder,
-            String ingressChannel,
-            String ingressEndpoints,
-            String egressChannel,
-            int egressStreamId,
-            String principal,
-            Duration timeout,
-            IdleStrategy idle,
-            Duration newLeaderTimeout,
-            Reconnection reconnection,
-            ClientKey key) {
-        this(
-                aeronFolder,
-                ingressChannel,
-                ingressEndpoints,
-                egressChannel,
-                egressStreamId,
-                principal,
-                timeout,
-                idle,
-                newLeaderTimeout,
-                reconnection,
-                key,
-                ANY_SHARD);
-    }
-
-    /**
-     * A connection without a key.
-     *
-     * @param aeronFolder      folder of the media driver that the connection uses
-     * @param ingressChannel   Aeron channel to the exchange: {@code aeron:ipc}, or {@code aeron:udp} with endpoints
-     * @param ingressEndpoints members and their addresses
-     * @param egressChannel    Aeron channel of the answers
-     * @param egressStreamId   Aeron stream of the answers
-     * @param principal        name of the participant, printable ASCII of at most 24 characters
-     * @param timeout          of connecting the first time, and of waiting for a session
-     * @param idle             called while a method of the connection waits
-     * @param newLeaderTimeout how long the connection waits for a new leader before it is lost
-     * @param reconnection     what follows when the connection is lost
-     */
-    public ConnectionConfig(
-            String aeronFolder,
-            String ingressChannel,
-            String ingressEndpoints,
-            String egressChannel,
-            int egressStreamId,
-            String principal,
-            Duration timeout,
-            IdleStrategy idle,
-            Duration newLeaderTimeout,
-            Reconnection reconnection) {
-        this(
-                aeronFolder,
-                ingressChannel,
-                ingressEndpoints,
-                egressChannel,
-                egressStreamId,
-                principal,
-                timeout,
-                idle,
-                newLeaderTimeout,
-                reconnection,
-                null);
-    }
-
-    /**
-     * A connection that waits 5 s for a new leader and reconnects as {@link Reconnection#DEFAULT} says.
-     *
-     * @param aeronFolder      folder of the media driver that the connection uses
-     * @param ingressChannel   Aeron channel to the exchange
-     * @param ingressEndpoints members and their addresses, null over shared memory
-     * @param egressChannel    Aeron channel of the answers
-     * @param egressStreamId   Aeron stream of the answers
-     * @param principal        name of the participant
-     * @param timeout          of connecting the first time, and of waiting for a session
-     * @param idle             called while a method of the connection waits
-     */
-    public ConnectionConfig(
-            String aeronFolder,
-            String ingressChannel,
-            String ingressEndpoints,
-            String egressChannel,
-            int egressStreamId,
-            String principal,
-            Duration timeout,
-            IdleStrategy idle) {
-        this(
-                aeronFolder,
-                ingressChannel,
-                ingressEndpoints,
-                egressChannel,
-                egressStreamId,
-                principal,
-                timeout,
-                idle,
-                NEW_LEADER_TIMEOUT,
-                Reconnection.DEFAULT);
-    }
-
-    /**
      * A connection to a cluster over UDP, answered on any free port of the loopback address. Where the nodes are on other
      * machines, {@link #responsesTo} has to name an address at which they reach this one.
      *
@@ -178,7 +63,11 @@ public record ConnectionConfig(
                 EGRESS_STREAM_ID,
                 principal,
                 Duration.ofSeconds(10),
-                new BackoffIdleStrategy(100, 100, 1_000, 1_000_000));
+                new BackoffIdleStrategy(100, 100, 1_000, 1_000_000),
+                NEW_LEADER_TIMEOUT,
+                Reconnection.DEFAULT,
+                null,
+                ANY_SHARD);
     }
 
     /**

@@ -54,150 +54,6 @@ public record EventStreamConfig(
     private static final int REPLAY_STREAM_ID = 7132;
 
     /**
-     * A reader that knows no feed process.
-     *
-     * @param aeronFolder      folder of the media driver that the reader uses
-     * @param archives         Aeron control channels of the nodes' archives, in the order in which they are tried
-     * @param requestStreamId  Aeron stream to the archives
-     * @param responseChannel  Aeron channel of the archives' answers
-     * @param responseStreamId Aeron stream of the archives' answers
-     * @param replayChannel    Aeron channel of the events
-     * @param replayStreamId   Aeron stream of the events
-     * @param checkpoint       where an earlier reader stopped
-     * @param fromSeq          first event to be handed over
-     * @param topics           bits {@code 1 << topic} of the wanted topics
-     * @param timeout          of an answer of an archive
-     * @param idle             called while the reader waits
-     * @param stallTimeout     time without any event after which another node is tried, where there are several
-     * @param key              proves who the reader is; null for none
-     */
-    public EventStreamConfig(
-            String aeronFolder,
-            List<String> archives,
-            int requestStreamId,
-            String responseChannel,
-            int responseStreamId,
-            String replayChannel,
-            int replayStreamId,
-            Checkpoint checkpoint,
-            long fromSeq,
-            long topics,
-            Duration timeout,
-            IdleStrategy idle,
-            Duration stallTimeout,
-            ClientKey key) {
-        this(
-                aeronFolder,
-                archives,
-                requestStreamId,
-                responseChannel,
-                responseStreamId,
-                replayChannel,
-                replayStreamId,
-                checkpoint,
-                fromSeq,
-                topics,
-                timeout,
-                idle,
-                stallTimeout,
-                key,
-                List.of());
-    }
-
-    /**
-     * A reader without a key.
-     *
-     * @param aeronFolder      folder of the media driver that the reader uses
-     * @param archives         Aeron control channels of the nodes' archives, in the order in which they are tried
-     * @param requestStreamId  Aeron stream to the archives
-     * @param responseChannel  Aeron channel of the archives' answers
-     * @param responseStreamId Aeron stream of the archives' answers
-     * @param replayChannel    Aeron channel of the events
-     * @param replayStreamId   Aeron stream of the events
-     * @param checkpoint       where an earlier reader stopped
-     * @param fromSeq          first event to be handed over
-     * @param topics           bits {@code 1 << topic} of the wanted topics
-     * @param timeout          of an answer of an archive
-     * @param idle             called while the reader waits
-     * @param stallTimeout     time without any event after which another node is tried, where there are several
-     */
-    public EventStreamConfig(
-            String aeronFolder,
-            List<String> archives,
-            int requestStreamId,
-            String responseChannel,
-            int responseStreamId,
-            String replayChannel,
-            int replayStreamId,
-            Checkpoint checkpoint,
-            long fromSeq,
-            long topics,
-            Duration timeout,
-            IdleStrategy idle,
-            Duration stallTimeout) {
-        this(
-                aeronFolder,
-                archives,
-                requestStreamId,
-                responseChannel,
-                responseStreamId,
-                replayChannel,
-                replayStreamId,
-                checkpoint,
-                fromSeq,
-                topics,
-                timeout,
-                idle,
-                stallTimeout,
-                null);
-    }
-
-    /**
-     * The stream of one node.
-     *
-     * @param aeronFolder      folder of the media driver that the reader uses
-     * @param requestChannel   Aeron channel to the archive of the node
-     * @param requestStreamId  Aeron stream to the archive
-     * @param responseChannel  Aeron channel of the archive's answers
-     * @param responseStreamId Aeron stream of the archive's answers
-     * @param replayChannel    Aeron channel of the events
-     * @param replayStreamId   Aeron stream of the events
-     * @param checkpoint       where an earlier reader stopped
-     * @param fromSeq          first event to be handed over
-     * @param topics           bits {@code 1 << topic} of the wanted topics
-     * @param timeout          of an answer of the archive
-     * @param idle             called while the reader waits
-     */
-    public EventStreamConfig(
-            String aeronFolder,
-            String requestChannel,
-            int requestStreamId,
-            String responseChannel,
-            int responseStreamId,
-            String replayChannel,
-            int replayStreamId,
-            Checkpoint checkpoint,
-            long fromSeq,
-            long topics,
-            Duration timeout,
-            IdleStrategy idle) {
-        this(
-                aeronFolder,
-                List.of(requestChannel),
-                requestStreamId,
-                responseChannel,
-                responseStreamId,
-                replayChannel,
-                replayStreamId,
-                checkpoint,
-                fromSeq,
-                topics,
-                timeout,
-                idle,
-                STALL_TIMEOUT);
-    }
-
-    /**
      * The whole stream of a cluster over UDP, answered on any free port of this machine.
      *
      * @param aeronFolder folder of the media driver that the reader uses
@@ -218,7 +74,9 @@ public record EventStreamConfig(
                 FrameReader.ALL_TOPICS,
                 Duration.ofSeconds(3),
                 new BackoffIdleStrategy(100, 100, 1_000, 1_000_000),
-                STALL_TIMEOUT);
+                STALL_TIMEOUT,
+                null,
+                List.of());
     }
 
     /**

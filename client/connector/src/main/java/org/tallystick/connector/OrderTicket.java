@@ -24,18 +24,13 @@ public record OrderTicket(
         Objects.requireNonNull(timeInForce, "timeInForce");
     }
 
-    public OrderTicket(
-            String symbol, Side side, long quantity, long price, TimeInForce timeInForce, boolean isPostOnly) {
-        this(symbol, side, quantity, price, timeInForce, isPostOnly, false);
-    }
-
     /** A limit order for the day. */
     public static OrderTicket limit(String symbol, Side side, long quantity, long price) {
-        return new OrderTicket(symbol, side, quantity, price, TimeInForce.DAY, false);
+        return new OrderTicket(symbol, side, quantity, price, TimeInForce.DAY, false, false);
     }
 
     public static OrderTicket market(String symbol, Side side, long quantity) {
-        return new OrderTicket(symbol, side, quantity, Dialog.ABSENT, TimeInForce.IOC, false);
+        return new OrderTicket(symbol, side, quantity, Dialog.ABSENT, TimeInForce.IOC, false, false);
     }
 
     public OrderTicket timeInForce(TimeInForce value) {

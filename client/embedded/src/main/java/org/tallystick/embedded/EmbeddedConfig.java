@@ -13,17 +13,6 @@ import org.tallystick.node.NodeConfig;
  * @param reportBacklog most bytes outside the heap for unsent reports that no longer fit their sessions' rings; 0 for none
  */
 public record EmbeddedConfig(Path folder, Durability durability, Threading threading, long reportBacklog) {
-    /**
-     * A configuration with a node's default backlog of reports, 256 MiB.
-     *
-     * @param folder     where its data is kept, null for a temporary folder that is removed on close
-     * @param durability what an acknowledged command survives
-     * @param threading  who drives the node
-     */
-    public EmbeddedConfig(Path folder, Durability durability, Threading threading) {
-        this(folder, durability, threading, NodeConfig.Buffers.DEFAULT.reportBacklog());
-    }
-
     /** Who drives the node. */
     public enum Threading {
         /** A thread of the exchange. */
@@ -38,7 +27,8 @@ public record EmbeddedConfig(Path folder, Durability durability, Threading threa
 
     /** {@return a temporary exchange on a thread of its own, which forces every write to the disk} */
     public static EmbeddedConfig defaults() {
-        return new EmbeddedConfig(null, Durability.DISK, Threading.OWN_THREAD);
+        return new EmbeddedConfig(
+                null, Durability.DISK, Threading.OWN_THREAD, NodeConfig.Buffers.DEFAULT.reportBacklog());
     }
 
     /**

@@ -20,7 +20,6 @@ import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.ExchangeConnection;
-import org.tallystick.client.FrameReader;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.Takeovers;
@@ -119,15 +118,12 @@ public final class EmbeddedExchange implements ExchangeEndpoint, AutoCloseable {
 
     @Override
     public ConnectionConfig connectionConfig(String principal) {
-        return new ConnectionConfig(
-                node.aeronFolder(),
-                CommonContext.IPC_CHANNEL,
-                null,
-                EGRESS_CHANNEL,
-                nextStreamId.getAndIncrement(),
-                principal,
-                TIMEOUT,
-                idleStrategy());
+        return ConnectionConfig.of(node.aeronFolder(), null, principal)
+                .ingressChannel(CommonContext.IPC_CHANNEL)
+                .responsesTo(EGRESS_CHANNEL)
+                .egressStreamId(nextStreamId.getAndIncrement())
+                .timeout(TIMEOUT)
+                .idle(idleStrategy());
     }
 
     /**
@@ -171,19 +167,14 @@ public final class EmbeddedExchange implements ExchangeEndpoint, AutoCloseable {
     }
 
     private EventStreamConfig eventStreamConfig(IdleStrategy idle) {
-        return new EventStreamConfig(
-                node.aeronFolder(),
-                AeronArchive.Configuration.localControlChannel(),
-                AeronArchive.Configuration.localControlStreamId(),
-                CommonContext.IPC_CHANNEL,
-                nextStreamId.getAndIncrement(),
-                CommonContext.IPC_CHANNEL,
-                nextStreamId.getAndIncrement(),
-                EventStreamConfig.Checkpoint.START,
-                1,
-                FrameReader.ALL_TOPICS,
-                TIMEOUT,
-                idle);
+        return EventStreamConfig.of(node.aeronFolder(), List.of(AeronArchive.Configuration.localControlChannel()))
+                .responsesTo(CommonContext.IPC_CHANNEL)
+                .streamIds(
+                        AeronArchive.Configuration.localControlStreamId(),
+                        nextStreamId.getAndIncrement(),
+                        nextStreamId.getAndIncrement())
+                .timeout(TIMEOUT)
+                .idle(idle);
     }
 
     /**

@@ -189,15 +189,11 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         if (gateways != null) {
             return gateways.connectionConfig(principal);
         }
-        return new ConnectionConfig(
-                        aeronFolder,
-                        "aeron:udp",
-                        Member.ingressEndpoints(members),
-                        responses,
-                        EGRESS_STREAM_ID,
-                        principal,
-                        timeout,
-                        idleStrategy())
+        return ConnectionConfig.of(aeronFolder, Member.ingressEndpoints(members), principal)
+                .responsesTo(responses)
+                .egressStreamId(EGRESS_STREAM_ID)
+                .timeout(timeout)
+                .idle(idleStrategy())
                 .key(key)
                 .shard(shard);
     }

@@ -178,7 +178,8 @@ final class QuotingTraderTest {
         TradingException refused =
                 failure(trader.place(trader.order("ABC").buy(15).limit(90)));
         assertEquals(
-                new Refusal(LimitKind.ORDER_QUANTITY, Scope.ACCOUNT, 10_0000, 15_0000, Refusal.ABSENT),
+                new Refusal(
+                        LimitKind.ORDER_QUANTITY, Scope.ACCOUNT, 10_0000, 15_0000, Refusal.ABSENT, Refusal.ABSENT, 0),
                 refused.refusal());
         assertTrue(
                 refused.getMessage()

@@ -53,15 +53,12 @@ final class RestartedExchange implements AutoCloseable {
 
     /** How a connection reaches it that outlives it. */
     ConnectionConfig connectionConfig() {
-        return new ConnectionConfig(
-                aeronFolder.toString(),
-                "aeron:ipc",
-                null,
-                "aeron:ipc?term-length=8m",
-                nextStreamId(),
-                Market.OPERATOR,
-                Duration.ofSeconds(20),
-                idle());
+        return ConnectionConfig.of(aeronFolder.toString(), null, Market.OPERATOR)
+                .ingressChannel("aeron:ipc")
+                .responsesTo("aeron:ipc?term-length=8m")
+                .egressStreamId(nextStreamId())
+                .timeout(Duration.ofSeconds(20))
+                .idle(idle());
     }
 
     static IdleStrategy idle() {

@@ -50,26 +50,6 @@ public record TradingVenue(
         Alerts alerts,
         RequestWindow requests,
         PaymentReferences references) {
-    /** A venue that has seen no payment reference. */
-    public TradingVenue(
-            Genesis genesis,
-            Participants participants,
-            Accounts accounts,
-            Sessions sessions,
-            Exchange exchange,
-            Alerts alerts,
-            RequestWindow requests) {
-        this(
-                genesis,
-                participants,
-                accounts,
-                sessions,
-                exchange,
-                alerts,
-                requests,
-                references(genesis, participants, exchange, (participantId, first, last, lastUsedNs) -> {}));
-    }
-
     private static PaymentReferences references(
             Genesis genesis, Participants participants, Exchange exchange, PaymentReferences.Listener listener) {
         PaymentReferences references = new PaymentReferences(

@@ -67,48 +67,6 @@ public record NodeConfig(
         stallTimeout = stallTimeout.compareTo(LEAST_STALL_TIMEOUT) < 0 ? LEAST_STALL_TIMEOUT : stallTimeout;
     }
 
-    /** A node with the builder's defaults for disk space and keys. */
-    public NodeConfig(
-            Path folder,
-            Path aeronFolder,
-            int memberId,
-            List<Member> members,
-            boolean isOpenNetwork,
-            Durability durability,
-            Threading threading,
-            List<Integer> cpus,
-            Buffers buffers,
-            int maxConnections,
-            Duration connectionTimeout,
-            Duration heartbeatTimeout,
-            Duration stallTimeout,
-            Snapshots snapshots,
-            long acceptLoss,
-            String metricsAddress,
-            Path logFile) {
-        this(
-                folder,
-                aeronFolder,
-                memberId,
-                members,
-                isOpenNetwork,
-                durability,
-                threading,
-                cpus,
-                buffers,
-                maxConnections,
-                connectionTimeout,
-                heartbeatTimeout,
-                stallTimeout,
-                snapshots,
-                0,
-                0,
-                acceptLoss,
-                metricsAddress,
-                logFile,
-                AccessConfig.DEFAULT);
-    }
-
     /**
      * Lengths of Aeron's buffers in bytes. Terms and segments are powers of two, and segments are fixed with the first start.
      * All buffers together take at most {@code sharedMemory}; with 0, the size of its file system. A leader keeps up to
@@ -122,7 +80,7 @@ public record NodeConfig(
             long sharedMemory,
             long reportBacklog) {
         /** What measured best. */
-        public static final Buffers DEFAULT = new Buffers(8192, 16 << 20, 1 << 20, 64 << 20);
+        public static final Buffers DEFAULT = new Buffers(8192, 16 << 20, 1 << 20, 64 << 20, 0, 256 << 20);
 
         public Buffers {
             checkPowerOfTwo("logTermLength", logTermLength);
@@ -140,16 +98,6 @@ public record NodeConfig(
                 throw new IllegalArgumentException(
                         "segmentLength " + segmentLength + " < logTermLength " + logTermLength);
             }
-        }
-
-        /** Buffers with the default backlog of reports. */
-        public Buffers(int mtuLength, int logTermLength, int termLength, int segmentLength, long sharedMemory) {
-            this(mtuLength, logTermLength, termLength, segmentLength, sharedMemory, 256 << 20);
-        }
-
-        /** Buffers that may take all shared memory. */
-        public Buffers(int mtuLength, int logTermLength, int termLength, int segmentLength) {
-            this(mtuLength, logTermLength, termLength, segmentLength, 0);
         }
 
         /** The same with another limit for the backlog of reports; with 0, only the rings hold reports. */
@@ -175,11 +123,7 @@ public record NodeConfig(
      */
     public record Snapshots(Duration interval, long logLength, boolean onStop, int kept, long copyLength) {
         /** Only on command; a node that runs by its {@linkplain NodeSettings settings} takes them by itself. */
-        public static final Snapshots DEFAULT = new Snapshots(Duration.ZERO, 0, false, 2);
-
-        public Snapshots(Duration interval, long logLength, boolean onStop, int kept) {
-            this(interval, logLength, onStop, kept, 256 << 20);
-        }
+        public static final Snapshots DEFAULT = new Snapshots(Duration.ZERO, 0, false, 2, 256 << 20);
 
         public Snapshots {
             if (interval.isNegative() || logLength < 0) {

@@ -17,6 +17,7 @@ import org.tallystick.codecs.internal.StatedSchema;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.log.NodeLog;
+import org.tallystick.node.throttle.MessageRates;
 import org.tallystick.node.warmup.SampleTraders;
 
 /**
@@ -74,7 +75,7 @@ final class ScratchCluster implements AutoCloseable {
         NodeConfig config = NodeConfig.builder(folder.resolve("node-" + id))
                 .aeronFolder(folder.resolve("driver-" + id))
                 .member(id, members)
-                .access(new AccessConfig(true, List.of(key.publicKey()), key))
+                .access(new AccessConfig(true, List.of(key.publicKey()), key, MessageRates.DEFAULT))
                 .durability(real.durability())
                 .threading(real.threading().isOneThread() ? real.threading() : Threading.LOCAL, List.of())
                 .heartbeatTimeout(HEARTBEAT_TIMEOUT)
@@ -84,7 +85,9 @@ final class ScratchCluster implements AutoCloseable {
                         NodeConfig.Buffers.DEFAULT.mtuLength(),
                         TERM_LENGTH,
                         TERM_LENGTH,
-                        EventStreamFormat.TERM_LENGTH))
+                        EventStreamFormat.TERM_LENGTH,
+                        0,
+                        256 << 20))
                 .build();
         nodes[id] = ExchangeNode.scratch(config, silence, isOver);
         nodes[id].onStart();

@@ -222,7 +222,7 @@ class EmptyFolderTest {
                 .toList();
         return NodeConfig.builder(stored(memberId).path)
                 .durability(Durability.MEMORY)
-                .buffers(new NodeConfig.Buffers(8192, 1 << 20, 1 << 18, 1 << 22))
+                .buffers(new NodeConfig.Buffers(8192, 1 << 20, 1 << 18, 1 << 22, 0, 256 << 20))
                 .heartbeatTimeout(HEARTBEAT_TIMEOUT)
                 .member(memberId, members)
                 .build();

@@ -17,6 +17,7 @@ import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.driver.PinnedThreads;
 import org.tallystick.node.local.TestPorts;
+import org.tallystick.node.throttle.MessageRates;
 
 class MachineCheckTest {
     private static final int BASE_PORT = TestPorts.next();
@@ -64,12 +65,14 @@ class MachineCheckTest {
         assertTrue(refusal.contains("bootstrapKey is not set") && refusal.contains("tally keys new"), refusal);
 
         SigningKey key = SigningKey.generate();
-        NodeConfig keyed = open.access(new AccessConfig(null, List.of(key.publicKey()), key))
+        NodeConfig keyed = open.access(new AccessConfig(null, List.of(key.publicKey()), key, MessageRates.DEFAULT))
                 .build();
         assertDoesNotThrow(() -> MachineCheck.checkAddresses(keyed, any));
         assertTrue(keyed.access().areKeysRequired(keyed.self()));
         assertDoesNotThrow(() -> MachineCheck.checkAddresses(
-                open.access(new AccessConfig(false, List.of(), null)).build(), any));
+                open.access(new AccessConfig(false, List.of(), null, MessageRates.DEFAULT))
+                        .build(),
+                any));
     }
 
     @Test

@@ -38,7 +38,7 @@ class NodeSettingsTest {
                 Duration.ofMillis(300), read("folder=/data\ndurability=memory").heartbeatTimeout());
         assertEquals(NodeConfig.Buffers.DEFAULT, config.buffers());
         assertEquals(MessageRates.DEFAULT, config.access().rates());
-        assertEquals(new NodeConfig.Snapshots(Duration.ZERO, 128L << 20, false, 2), config.snapshots());
+        assertEquals(new NodeConfig.Snapshots(Duration.ZERO, 128L << 20, false, 2, 256 << 20), config.snapshots());
         assertEquals(
                 NodeConfig.Snapshots.DEFAULT,
                 read("folder=/data\nsnapshotLogLength=0").snapshots());
@@ -52,7 +52,7 @@ class NodeSettingsTest {
     void shouldApplyAStatedSharedRateToAllMessages() throws IOException {
         for (int rate : new int[] {0, 5_000}) {
             assertEquals(
-                    new MessageRates(rate, 0),
+                    new MessageRates(rate, 0, 0),
                     read("folder=/data\nsharedMessageRate=" + rate).access().rates());
         }
     }
@@ -95,8 +95,8 @@ class NodeSettingsTest {
         assertEquals(Duration.ofMinutes(5), config.connectionTimeout());
         assertEquals(Duration.ofHours(1), config.stallTimeout());
         assertEquals(7, config.maxConnections());
-        assertEquals(new NodeConfig.Buffers(4096, 1 << 20, 256 << 10, 2 << 20), config.buffers());
-        assertEquals(new NodeConfig.Snapshots(Duration.ofDays(1), 1L << 30, true, 5), config.snapshots());
+        assertEquals(new NodeConfig.Buffers(4096, 1 << 20, 256 << 10, 2 << 20, 0, 256 << 20), config.buffers());
+        assertEquals(new NodeConfig.Snapshots(Duration.ofDays(1), 1L << 30, true, 5, 256 << 20), config.snapshots());
         assertEquals(20L << 30, config.diskWarning());
         assertEquals(0, config.diskReserve());
         assertEquals("localhost:9090", config.metricsAddress());

@@ -30,15 +30,12 @@ final class NodeWithClients implements AutoCloseable {
 
     ExchangeSession attach(SessionConfig config) {
         ExchangeConnection connection = ExchangeConnection.connect(
-                new ConnectionConfig(
-                        node.node.aeronFolder(),
-                        CommonContext.IPC_CHANNEL,
-                        null,
-                        CommonContext.IPC_CHANNEL,
-                        200_000 + connections.size(),
-                        config.participant(),
-                        Polling.TIMEOUT,
-                        node.idle),
+                ConnectionConfig.of(node.node.aeronFolder(), null, config.participant())
+                        .ingressChannel(CommonContext.IPC_CHANNEL)
+                        .responsesTo(CommonContext.IPC_CHANNEL)
+                        .egressStreamId(200_000 + connections.size())
+                        .timeout(Polling.TIMEOUT)
+                        .idle(node.idle),
                 new ConnectionListener() {});
         connections.add(connection);
         ExchangeSession session = connection.openSession(config, new SessionListener() {});

@@ -203,7 +203,7 @@ class PowerLossTest {
 
     private static NodeConfig config(StoredNode node) {
         return NodeConfig.builder(node.path)
-                .buffers(new NodeConfig.Buffers(8192, 1 << 20, 1 << 20, SEGMENT_LENGTH))
+                .buffers(new NodeConfig.Buffers(8192, 1 << 20, 1 << 20, SEGMENT_LENGTH, 0, 256 << 20))
                 .build();
     }
 }

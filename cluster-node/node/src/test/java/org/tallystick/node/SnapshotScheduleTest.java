@@ -27,7 +27,7 @@ class SnapshotScheduleTest {
 
     @Test
     void shouldTakeSnapshotsByTime() {
-        run(new NodeConfig.Snapshots(Duration.ofMillis(200), 0, false, 2), node -> {
+        run(new NodeConfig.Snapshots(Duration.ofMillis(200), 0, false, 2, 256 << 20), node -> {
             drive(node, () -> node.snapshots() >= 3);
             assertTrue(node.snapshots() >= 3);
         });
@@ -36,7 +36,7 @@ class SnapshotScheduleTest {
     @Test
     void shouldTakeASnapshotWhenThereIsEnoughLog() {
         // The timer alone makes log, ten times a second.
-        run(new NodeConfig.Snapshots(LONG, 1000, false, 2), node -> {
+        run(new NodeConfig.Snapshots(LONG, 1000, false, 2, 256 << 20), node -> {
             drive(node, () -> node.snapshots() >= 2);
             assertTrue(node.commitPosition() >= 2000);
         });
@@ -46,7 +46,7 @@ class SnapshotScheduleTest {
     void shouldTakeNoneWhileThereIsNextToNothingNewAndStartFromTheLast() {
         NodeConfig config = NodeConfig.builder(folder)
                 .durability(Durability.MEMORY)
-                .snapshots(new NodeConfig.Snapshots(Duration.ZERO, LOG_LENGTH, false, 2))
+                .snapshots(new NodeConfig.Snapshots(Duration.ZERO, LOG_LENGTH, false, 2, 256 << 20))
                 .build();
         try (TestNode trader = TestNode.start(config)) {
             trader.open().bid(1, ORDERS);

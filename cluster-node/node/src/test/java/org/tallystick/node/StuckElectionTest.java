@@ -115,7 +115,7 @@ class StuckElectionTest {
     private static NodeConfig.Builder member(Path folder, int id, List<Member> members) {
         return NodeConfig.builder(folder.resolve("node-" + id))
                 .member(id, members)
-                .buffers(new NodeConfig.Buffers(8192, 1 << 20, 1 << 18, 1 << 22))
+                .buffers(new NodeConfig.Buffers(8192, 1 << 20, 1 << 18, 1 << 22, 0, 256 << 20))
                 .durability(Durability.MEMORY);
     }
 

@@ -148,7 +148,7 @@ class FullNodeTest {
     @Test
     void shouldNotStartWithTooLittleSharedMemory() {
         NodeConfig config = NodeConfig.builder(clusters.folder())
-                .buffers(new NodeConfig.Buffers(8192, 16 << 20, 1 << 20, 64 << 20, 100 << 20))
+                .buffers(new NodeConfig.Buffers(8192, 16 << 20, 1 << 20, 64 << 20, 100 << 20, 256 << 20))
                 .build();
         String reason = assertThrows(IllegalStateException.class, new ExchangeNode(config)::onStart)
                 .getMessage();

@@ -57,6 +57,7 @@ import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.CountersFile;
 import org.tallystick.node.counters.NodeCounter;
 import org.tallystick.node.local.TestPorts;
+import org.tallystick.node.throttle.MessageRates;
 import org.tallystick.testing.Polling;
 
 /** A message counts only from its sender: in another's name it has no effect, and is counted. */
@@ -293,7 +294,7 @@ final class SendersTest {
         NodeConfig.Builder config = NodeConfig.builder(clusters.folder())
                 .durability(Durability.MEMORY)
                 .connectionTimeout(Polling.TIMEOUT)
-                .access(new AccessConfig(true, List.of(key.publicKey()), SigningKey.generate()));
+                .access(new AccessConfig(true, List.of(key.publicKey()), SigningKey.generate(), MessageRates.DEFAULT));
         if (how == Alone.THREADS) {
             config.threading(Threading.DEDICATED, List.of(0, 0, 0, 1, 1));
         }

@@ -50,15 +50,11 @@ final class TestClient implements ConnectionListener, AutoCloseable {
     TestClient(String aeronFolder, String ingressEndpoints, String principal) {
         this.principal = principal;
         connection = ExchangeConnection.connect(
-                new ConnectionConfig(
-                        aeronFolder,
-                        "aeron:udp",
-                        ingressEndpoints,
-                        ANY_PORT,
-                        EGRESS_STREAM_ID,
-                        principal,
-                        Polling.TIMEOUT,
-                        idle),
+                ConnectionConfig.of(aeronFolder, ingressEndpoints, principal)
+                        .responsesTo(ANY_PORT)
+                        .egressStreamId(EGRESS_STREAM_ID)
+                        .timeout(Polling.TIMEOUT)
+                        .idle(idle),
                 this);
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
@@ -14,7 +15,6 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.tallystick.client.ConnectionConfig;
 import org.tallystick.client.EventStreamConfig;
-import org.tallystick.client.FrameReader;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.embedded.EmbeddedConfig;
@@ -62,34 +62,24 @@ public final class StoppableExchange implements ExchangeEndpoint, AutoCloseable 
 
     @Override
     public ConnectionConfig connectionConfig(String principal) {
-        return new ConnectionConfig(
-                        driver().toString(),
-                        "aeron:ipc",
-                        null,
-                        "aeron:ipc?term-length=8m",
-                        streamIds.incrementAndGet(),
-                        principal,
-                        Duration.ofSeconds(30),
-                        idleStrategy())
+        return ConnectionConfig.of(driver().toString(), null, principal)
+                .ingressChannel("aeron:ipc")
+                .responsesTo("aeron:ipc?term-length=8m")
+                .egressStreamId(streamIds.incrementAndGet())
+                .timeout(Duration.ofSeconds(30))
+                .idle(idleStrategy())
                 .key(key);
     }
 
     @Override
     public EventStreamConfig eventStreamConfig() {
         EventStreamConfig own = exchange.eventStreamConfig();
-        return new EventStreamConfig(
-                        eventDriver().toString(),
-                        own.archives().get(0),
-                        own.requestStreamId(),
-                        own.responseChannel(),
-                        streamIds.incrementAndGet(),
-                        own.replayChannel(),
-                        streamIds.incrementAndGet(),
-                        own.checkpoint(),
-                        1,
-                        FrameReader.ALL_TOPICS,
-                        Duration.ofSeconds(3),
-                        idleStrategy())
+        return EventStreamConfig.of(
+                        eventDriver().toString(), List.of(own.archives().get(0)))
+                .responsesTo(own.responseChannel())
+                .streamIds(own.requestStreamId(), streamIds.incrementAndGet(), streamIds.incrementAndGet())
+                .timeout(Duration.ofSeconds(3))
+                .idle(idleStrategy())
                 .key(key);
     }
 

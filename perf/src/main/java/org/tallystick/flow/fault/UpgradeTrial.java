@@ -123,7 +123,15 @@ public final class UpgradeTrial {
     private LocalClusterConfig config(boolean isOld) {
         List<String> flags = isOld ? List.of("-Djava.class.path=" + terms.oldJar) : List.of();
         return new LocalClusterConfig(
-                out.resolve("cluster"), null, terms.nodes, terms.durability, terms.threading, null, flags, Map.of());
+                out.resolve("cluster"),
+                null,
+                terms.nodes,
+                terms.durability,
+                terms.threading,
+                null,
+                flags,
+                Map.of(),
+                null);
     }
 
     /** Returns the number of orders in the event stream. */

@@ -54,15 +54,12 @@ public final class ExchangeClient extends SessionPeer {
     }
 
     static MarketClient connect(Access access, String participant) {
-        return new MarketClient(new ConnectionConfig(
-                        access.aeronFolder(),
-                        access.ingressChannel(),
-                        access.ingressEndpoints(),
-                        access.egressChannel(),
-                        access.egressStreamId(),
-                        participant,
-                        MarketClient.TIMEOUT,
-                        access.idle())
+        return new MarketClient(ConnectionConfig.of(access.aeronFolder(), access.ingressEndpoints(), participant)
+                .ingressChannel(access.ingressChannel())
+                .responsesTo(access.egressChannel())
+                .egressStreamId(access.egressStreamId())
+                .timeout(MarketClient.TIMEOUT)
+                .idle(access.idle())
                 .key(access.key()));
     }
 

@@ -1,7 +1,6 @@
 package org.tallystick.flow.generate;
 
 import java.math.BigDecimal;
-import org.tallystick.codecs.MessageLimits;
 import org.tallystick.flow.FlowRules;
 
 /**
@@ -28,11 +27,6 @@ public record CrashOptions(int accounts, int rulesVersion, BigDecimal budget) {
             throw new IllegalArgumentException((budget.signum() > 0 ? "a budget" : "a crash") + " needs version "
                     + needed + " of the rules, not " + rulesVersion);
         }
-    }
-
-    /** For the newest rules, without a budget. */
-    public CrashOptions(int accounts) {
-        this(accounts, MessageLimits.MAX_RULES_VERSION, BigDecimal.ZERO);
     }
 
     /** As many accounts as leave each some of so many rows to trade. */

@@ -1,6 +1,7 @@
 package org.tallystick.flow.generate;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.tallystick.client.market.MarketReplica;
+import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.flow.FlowColumn;
 import org.tallystick.flow.FlowRow;
@@ -65,7 +67,7 @@ public final class FlowGenerator {
                 profile.shapes,
                 count,
                 seed,
-                new CrashOptions(CrashOptions.usualAccounts(count)),
+                new CrashOptions(CrashOptions.usualAccounts(count), MessageLimits.MAX_RULES_VERSION, BigDecimal.ZERO),
                 FallOptions.DEFAULT);
     }
 

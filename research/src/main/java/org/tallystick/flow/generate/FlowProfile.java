@@ -26,15 +26,15 @@ public enum FlowProfile {
     /** A whole day of four instruments with different decimals, ticks and lots: all phases, both auctions, a halt. */
     AUCTION_DAY(
             "a whole day of four instruments: all phases, both auctions, a halt",
-            shape(new InstrumentSpec("ASH", 2, 1, 0, 1), 4200, 1500, 20, 256),
-            shape(new InstrumentSpec("BIRCH", 2, 5, 0, 100), 3100, 1000, 15, 256),
-            shape(new InstrumentSpec("CEDAR", 4, 25, 0, 1000), 5000, 500, 10, 512),
-            shape(new InstrumentSpec("DOGWOOD", 1, 5, 6, 100), 61_000, 800, 25, 128)),
+            shape(InstrumentSpec.of("ASH", 2, 1, 0, 1), 4200, 1500, 20, 256),
+            shape(InstrumentSpec.of("BIRCH", 2, 5, 0, 100), 3100, 1000, 15, 256),
+            shape(InstrumentSpec.of("CEDAR", 4, 25, 0, 1000), 5000, 500, 10, 512),
+            shape(InstrumentSpec.of("DOGWOOD", 1, 5, 6, 100), 61_000, 800, 25, 128)),
     /** A whole day of two instruments and named accounts, with every order type and time in force. */
     ALL_TYPES(
             "a whole day of two instruments and named accounts, with every order type",
-            shape(new InstrumentSpec("ELM", 2, 1, 0, 1), 5000, 400, 5, 64),
-            shape(new InstrumentSpec("FIR", 3, 5, 2, 10), 8000, 200, 4, 32)),
+            shape(InstrumentSpec.of("ELM", 2, 1, 0, 1), 5000, 400, 5, 64),
+            shape(InstrumentSpec.of("FIR", 3, 5, 2, 10), 8000, 200, 4, 32)),
 
     /** A crash in a perpetual with margined accounts: liquidations, deleveraging, and a recovery. */
     LIQUIDATION("a crash in a perpetual: liquidations, deleveraging, and a recovery"),

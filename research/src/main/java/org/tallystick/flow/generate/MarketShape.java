@@ -30,13 +30,13 @@ record MarketShape(
     static final int[] REPRICE = {85, 15, 3, 1, 1, 75, 800, 10, 10};
 
     /** The only instrument of all profiles but one. */
-    static final InstrumentSpec TALLY = new InstrumentSpec("TALLY", 2, 5, 0, 10);
+    static final InstrumentSpec TALLY = InstrumentSpec.of("TALLY", 2, 5, 0, 10);
 
     /** A liquid share with any number of resting orders, spread over the more levels the more there are. */
     static MarketShape equity(String symbol, int resting) {
         int half = (int) Math.max(2, resting * 27L / 5000);
         int ticks = Math.max(256, Integer.highestOneBit(half * 96));
-        InstrumentSpec instrument = new InstrumentSpec(symbol, 2, 5, 0, 10);
+        InstrumentSpec instrument = InstrumentSpec.of(symbol, 2, 5, 0, 10);
         return new MarketShape(instrument, ticks, ticks, resting, half, 256, 0, EQUITY);
     }
 

@@ -33,7 +33,7 @@ class PerpetualRows {
     PerpetualRows(int makerFeePpm, int takerFeePpm, List<ClearingTerms.Tier> tiers) {
         instruments = new Instruments(List.of(
                 InstrumentSpec.asset("USD", CrashOptions.USD_DECIMALS),
-                new InstrumentSpec("OAK-PERP", 2, TICK, 1, 1)
+                InstrumentSpec.of("OAK-PERP", 2, TICK, 1, 1)
                         .cleared(ClearingTerms.derivative(
                                 ClearingKind.PERPETUAL, ASSET_ID, makerFeePpm, takerFeePpm, tiers))));
     }

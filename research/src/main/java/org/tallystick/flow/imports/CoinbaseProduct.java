@@ -170,7 +170,7 @@ final class CoinbaseProduct {
 
     private int instrument() {
         if (instrument == NOT_DEFINED) {
-            instrument = market.define(new InstrumentSpec(symbol, priceDecimals, 1, sizeDecimals, 1));
+            instrument = market.define(InstrumentSpec.of(symbol, priceDecimals, 1, sizeDecimals, 1));
         }
         return instrument;
     }

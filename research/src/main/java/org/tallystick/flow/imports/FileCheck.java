@@ -69,20 +69,6 @@ public final class FileCheck {
             long problemCount,
             List<String> warnings,
             long warningCount) {
-        /** Without warnings. */
-        public Finding(
-                String kind,
-                String format,
-                String form,
-                List<String> ignored,
-                List<String> firstRows,
-                long rows,
-                long beginNs,
-                long endNs,
-                List<String> problems,
-                long problemCount) {
-            this(kind, format, form, ignored, firstRows, rows, beginNs, endNs, problems, problemCount, List.of(), 0);
-        }
     }
 
     private FileCheck(Path file, FlowProtection protection, int rulesVersion, FlowRun.Listener progress, Path scratch) {
@@ -255,7 +241,7 @@ public final class FileCheck {
         Instruments instruments = new Instruments(List.of());
         decimals.forEach((symbol, needed) -> {
             if (Instruments.isSymbol(symbol)) {
-                instruments.add(new InstrumentSpec(symbol, needed[1], 1, needed[2], 1));
+                instruments.add(InstrumentSpec.of(symbol, needed[1], 1, needed[2], 1));
             }
         });
         Path file = scratch.resolve("needed.csv");
@@ -312,7 +298,9 @@ public final class FileCheck {
                 0,
                 0,
                 problems.first(),
-                problems.count());
+                problems.count(),
+                List.of(),
+                0);
     }
 
     /** Imports a file to see what comes of it. */
@@ -348,7 +336,9 @@ public final class FileCheck {
                 0,
                 0,
                 problems.first(),
-                problems.count());
+                problems.count(),
+                List.of(),
+                0);
     }
 
     /** Adds what would stop a backtest. A run needs no money, so even a strict check passes such a file. */

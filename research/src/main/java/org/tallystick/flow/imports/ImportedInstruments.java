@@ -148,16 +148,8 @@ final class ImportedInstruments {
     }
 
     private static InstrumentSpec with(InstrumentSpec spec, String symbol, String name, InstrumentKind kind) {
-        return new InstrumentSpec(
-                symbol,
-                name,
-                kind,
-                spec.priceDecimals(),
-                spec.tickSize(),
-                spec.qtyDecimals(),
-                spec.lotSize(),
-                spec.minQty(),
-                spec.maxQty(),
-                spec.priceBandPct());
+        return InstrumentSpec.of(symbol, spec.priceDecimals(), spec.tickSize(), spec.qtyDecimals(), spec.lotSize())
+                .sized(spec.tickSize(), spec.lotSize(), spec.minQty(), spec.maxQty())
+                .described(name, kind, spec.priceBandPct());
     }
 }

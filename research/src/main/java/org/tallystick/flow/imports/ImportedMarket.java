@@ -67,7 +67,7 @@ public final class ImportedMarket implements AutoCloseable {
 
     /** Defines an instrument with whole quantities, and returns its index. */
     public int define(String symbol, int priceDecimals) {
-        return define(new InstrumentSpec(symbol, priceDecimals, 1, 0, 1));
+        return define(InstrumentSpec.of(symbol, priceDecimals, 1, 0, 1));
     }
 
     /**
@@ -82,7 +82,7 @@ public final class ImportedMarket implements AutoCloseable {
     /** Defines a stock, which trades in single shares, and in cents unless many prices show another tick. */
     public int defineStock(String symbol, int priceDecimals) {
         books.add(new RecordedBook());
-        return instruments.define(new InstrumentSpec(symbol, priceDecimals, 1, 0, 1), Grid.MANY, Grid.NEVER);
+        return instruments.define(InstrumentSpec.of(symbol, priceDecimals, 1, 0, 1), Grid.MANY, Grid.NEVER);
     }
 
     /** States that each order of an instrument is one of its {@linkplain Instruments#priceLevels price levels}. */

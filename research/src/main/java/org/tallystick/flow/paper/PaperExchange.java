@@ -58,7 +58,9 @@ public final class PaperExchange implements ExchangeEndpoint, AutoCloseable {
 
     /** Starts a temporary exchange that the caller's thread drives. The flow is paused before its first row. */
     public static PaperExchange launch(PaperFlow flow) throws IOException {
-        return launch(flow, new EmbeddedConfig(null, Durability.MEMORY, EmbeddedConfig.Threading.CALLER));
+        return launch(
+                flow,
+                EmbeddedConfig.defaults().durability(Durability.MEMORY).threading(EmbeddedConfig.Threading.CALLER));
     }
 
     /** The same with a new folder that keeps the record, or with a thread of its own for clients on other threads. */

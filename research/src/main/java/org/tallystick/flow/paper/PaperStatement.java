@@ -15,11 +15,6 @@ import org.tallystick.client.clearing.Position;
  */
 public record PaperStatement(
         List<Funds> funds, List<Position> positions, List<CloseOut> closeOuts, List<Deleveraging> deleveragings) {
-    /** That of an account that was never deleveraged. */
-    public PaperStatement(List<Funds> funds, List<Position> positions, List<CloseOut> closeOuts) {
-        this(funds, positions, closeOuts, List.of());
-    }
-
     /**
      * The money in one asset.
      *
@@ -29,11 +24,6 @@ public record PaperStatement(
      * @param funding what was received, less what was paid. Before version 5 of the rules, it includes any trading profit that a funding settled
      */
     public record Funds(Balance balance, BigDecimal deposited, BigDecimal fees, BigDecimal funding) {
-        /** Without funding. */
-        public Funds(Balance balance, BigDecimal deposited, BigDecimal fees) {
-            this(balance, deposited, fees, BigDecimal.ZERO.setScale(fees.scale()));
-        }
-
         /** What the balance has gained, after fees and liquidations. It lacks what the next mark price will settle. */
         public BigDecimal change() {
             return balance.balance().subtract(deposited);

@@ -25,15 +25,4 @@ public record Liquidations(
         String asset,
         String deleveragedPercent,
         String marginKeptPercent,
-        String fundResult) {
-    /** The sums alone. */
-    public Liquidations(
-            String liquidatedLots,
-            String tradedLots,
-            String deleveragedLots,
-            String haircuts,
-            String budgetSpent,
-            String asset) {
-        this(liquidatedLots, tradedLots, deleveragedLots, haircuts, budgetSpent, asset, null, null, null);
-    }
-}
+        String fundResult) {}

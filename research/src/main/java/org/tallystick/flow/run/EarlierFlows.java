@@ -245,17 +245,10 @@ final class EarlierFlows implements EventHandler {
     }
 
     private static InstrumentSpec spec(InstrumentDefinedDecoder event) {
-        return new InstrumentSpec(
-                event.symbol(),
-                "",
-                event.kind(),
-                event.priceDecimals(),
-                event.tickSize(),
-                event.qtyDecimals(),
-                event.lotSize(),
-                event.minQty(),
-                event.maxQty(),
-                FlowRow.ABSENT);
+        return InstrumentSpec.of(
+                        event.symbol(), event.priceDecimals(), event.tickSize(), event.qtyDecimals(), event.lotSize())
+                .sized(event.tickSize(), event.lotSize(), event.minQty(), event.maxQty())
+                .described("", event.kind(), FlowRow.ABSENT);
     }
 
     /** Names the columns of an instruments file that differ, with both values; empty if none does. */

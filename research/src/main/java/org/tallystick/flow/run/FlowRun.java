@@ -15,14 +15,9 @@ public record FlowRun(
     /** A new exchange gets the newest rules, and an existing one keeps its own. */
     public static final int ANY_RULES = 0;
 
-    /** A run under {@link #ANY_RULES}. */
-    public FlowRun(Path flow, Path instruments, Path out, int depthLevels, FlowProtection protection) {
-        this(flow, instruments, out, depthLevels, protection, ANY_RULES);
-    }
-
     /** A run of the flow's own rows alone. */
     public FlowRun(Path flow, Path instruments, Path out, int depthLevels) {
-        this(flow, instruments, out, depthLevels, FlowProtection.NONE);
+        this(flow, instruments, out, depthLevels, FlowProtection.NONE, ANY_RULES);
     }
 
     /** The same flow with a folder inside this one's, without depth. */

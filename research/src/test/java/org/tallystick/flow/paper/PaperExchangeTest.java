@@ -153,7 +153,8 @@ final class PaperExchangeTest {
     private static List<String> run(int rows, EmbeddedConfig.Threading threading) throws IOException {
         List<String> heard = new ArrayList<>();
         PaperFlow flow = PaperFlow.of(new FlowGenerator(FlowProfile.ALL_TYPES, 300, 1));
-        try (PaperExchange paper = PaperExchange.launch(flow, new EmbeddedConfig(null, Durability.MEMORY, threading))) {
+        try (PaperExchange paper = PaperExchange.launch(
+                flow, EmbeddedConfig.defaults().durability(Durability.MEMORY).threading(threading))) {
             for (String name : List.of("ANN", "BEN")) {
                 Trader trader = paper.trader(name, new TraderListener() {
                     @Override

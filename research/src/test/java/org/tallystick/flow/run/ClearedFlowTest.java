@@ -214,8 +214,10 @@ final class ClearedFlowTest {
     }
 
     private void runInFolder(String name, Path instruments) throws IOException {
-        EmbeddedConfig config =
-                new EmbeddedConfig(folder.resolve("exchange"), Durability.MEMORY, EmbeddedConfig.Threading.CALLER);
+        EmbeddedConfig config = EmbeddedConfig.defaults()
+                .folder(folder.resolve("exchange"))
+                .durability(Durability.MEMORY)
+                .threading(EmbeddedConfig.Threading.CALLER);
         new SessionRunner(
                         new FlowRun(GOLDEN.resolve(name + ".flow.csv"), instruments, folder.resolve("out"), 0),
                         () -> new EmbeddedAccess(config),

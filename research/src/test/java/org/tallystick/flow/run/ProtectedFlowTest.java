@@ -43,7 +43,8 @@ final class ProtectedFlowTest {
     }
 
     private FlowRun into(String out, FlowProtection protection) {
-        return new FlowRun(fixture.flow(), fixture.instruments(), folder.resolve(out), 2, protection);
+        return new FlowRun(
+                fixture.flow(), fixture.instruments(), folder.resolve(out), 2, protection, FlowRun.ANY_RULES);
     }
 
     private EmbeddedAccess exchange() {

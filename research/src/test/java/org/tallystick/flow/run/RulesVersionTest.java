@@ -106,8 +106,10 @@ final class RulesVersionTest {
     }
 
     private RunSummary runInFolder(RunFixture files, int rules) throws IOException {
-        EmbeddedConfig config =
-                new EmbeddedConfig(folder.resolve("exchange"), Durability.MEMORY, EmbeddedConfig.Threading.CALLER);
+        EmbeddedConfig config = EmbeddedConfig.defaults()
+                .folder(folder.resolve("exchange"))
+                .durability(Durability.MEMORY)
+                .threading(EmbeddedConfig.Threading.CALLER);
         FlowRun run =
                 new FlowRun(files.flow(), files.instruments(), folder.resolve("out"), 0, FlowProtection.NONE, rules);
         return new SessionRunner(run, () -> new EmbeddedAccess(config), 0, (stage, done, total) -> {}).run();

@@ -95,7 +95,7 @@ final class NewMembers {
 
         PeerView view() {
             return state == State.UNREACHABLE
-                    ? new PeerView(id, ADDRESSES.get(id), 0, state)
+                    ? new PeerView(id, ADDRESSES.get(id), 0, state, null, false)
                     : new PeerView(id, ADDRESSES.get(id), nodes.size(), state, point, false);
         }
 

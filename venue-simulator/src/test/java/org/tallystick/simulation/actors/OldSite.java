@@ -17,6 +17,7 @@ import org.tallystick.node.access.Fences;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.access.TakeoverMark;
 import org.tallystick.node.storage.RestorePoint;
+import org.tallystick.node.throttle.MessageRates;
 import org.tallystick.simulation.checks.ClosedSite;
 import org.tallystick.simulation.checks.CommandCounts;
 import org.tallystick.simulation.venue.Counts;
@@ -67,7 +68,7 @@ final class OldSite {
     }
 
     private static Gate gateOf(Shard site, List<Member> members) {
-        Gate gate = new Gate(new AccessConfig(false, List.of(), NODE_KEY), null, warning -> {});
+        Gate gate = new Gate(new AccessConfig(false, List.of(), NODE_KEY, MessageRates.DEFAULT), null, warning -> {});
         gate.fence().members(members);
         gate.onRules(site.engine().venue().genesis());
         gate.onJoined();

@@ -86,7 +86,8 @@ final class Tape {
                 EventStreamFormat.SESSION_ID,
                 streamId,
                 channel,
-                Aeron.NULL_VALUE);
+                Aeron.NULL_VALUE,
+                null);
     }
 
     Frames read(long from, long limit) {

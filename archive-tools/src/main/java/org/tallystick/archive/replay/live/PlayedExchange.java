@@ -42,8 +42,10 @@ final class PlayedExchange implements ConnectionListener, AutoCloseable {
     private BlockingClient<StorageException> last;
 
     PlayedExchange(Path folder, Speed speed, PlayedIds ids) {
-        exchange = EmbeddedExchange.launch(
-                new EmbeddedConfig(folder, Durability.MEMORY, speed.isMax() ? Threading.CALLER : Threading.OWN_THREAD));
+        exchange = EmbeddedExchange.launch(EmbeddedConfig.defaults()
+                .folder(folder)
+                .durability(Durability.MEMORY)
+                .threading(speed.isMax() ? Threading.CALLER : Threading.OWN_THREAD));
         idle = exchange.idleStrategy();
         this.ids = ids;
     }

@@ -40,18 +40,6 @@ public record SealState(
 
     private static final int FIXED_LENGTH = 5 * Integer.BYTES + 5 * Long.BYTES;
 
-    /** Of an exchange that was never restored. */
-    public SealState(
-            SignedCheckpoint checkpoint,
-            Checkpoint place,
-            long logTimeNs,
-            long saltCheck,
-            long paths,
-            BitSet signedSizes,
-            byte[] openHashes) {
-        this(checkpoint, place, logTimeNs, saltCheck, paths, signedSizes, openHashes, numberOf(checkpoint), List.of());
-    }
-
     private static int numberOf(SignedCheckpoint checkpoint) {
         return (int) SealOrigin.parse(checkpoint.origin()).generation();
     }

@@ -113,7 +113,12 @@ public final class GatewayEndpoint implements ExchangeEndpoint {
 
     @Override
     public ConnectionConfig connectionConfig(String principal) {
-        return new ConnectionConfig("", address.channel(), null, "", 0, principal, timeout, idleStrategy())
+        return ConnectionConfig.of("", null, principal)
+                .ingressChannel(address.channel())
+                .responsesTo("")
+                .egressStreamId(0)
+                .timeout(timeout)
+                .idle(idleStrategy())
                 .key(key)
                 .shard(shard());
     }

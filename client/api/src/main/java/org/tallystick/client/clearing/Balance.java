@@ -36,42 +36,18 @@ public record Balance(
             .thenComparing(each -> each.asset.symbol())
             .thenComparingInt(Balance::instrumentId);
 
-    /**
-     * Creates a balance without debt.
-     *
-     * @param kind         {@code CASH} for an account; otherwise {@code FEES}, {@code COMMON_POOL} or {@code POOL}
-     * @param accountId    the account if the kind is {@code CASH}; otherwise 0
-     * @param instrumentId the derivative if the kind is {@code POOL}; otherwise 0
-     * @param asset        the asset of all amounts
-     * @param balance      cash plus hold
-     * @param hold         the amount reserved for open spot orders
-     * @param margin       the sum of the initial margins, order losses and unsettled losses in derivatives
-     * @param available    cash less margin; may be negative
-     */
-    public Balance(
-            LedgerAccount kind,
-            int accountId,
-            int instrumentId,
-            Asset asset,
-            BigDecimal balance,
-            BigDecimal hold,
-            BigDecimal margin,
-            BigDecimal available) {
-        this(
+    static Balance unheld(LedgerAccount kind, int accountId, int instrumentId, Asset asset, long units) {
+        BigDecimal amount = asset.amount(units);
+        return new Balance(
                 kind,
                 accountId,
                 instrumentId,
                 asset,
-                balance,
-                hold,
-                margin,
-                available,
-                asset == null ? BigDecimal.ZERO : asset.amount(0));
-    }
-
-    static Balance unheld(LedgerAccount kind, int accountId, int instrumentId, Asset asset, long units) {
-        BigDecimal amount = asset.amount(units);
-        return new Balance(kind, accountId, instrumentId, asset, amount, asset.amount(0), asset.amount(0), amount);
+                amount,
+                asset.amount(0),
+                asset.amount(0),
+                amount,
+                asset.amount(0));
     }
 
     /**

@@ -28,19 +28,6 @@ public record Refusal(
     public static final long ABSENT = Long.MIN_VALUE;
 
     /**
-     * Creates the details of a rejection that is not about funds.
-     *
-     * @param limitKind   the limit that was exceeded, or null
-     * @param scope       whether the limit or block is on the participant, the account or the session; or null
-     * @param limitValue  what the limit allows, times 10,000; or {@link #ABSENT}
-     * @param asked       the usage that the order would have reached, times 10,000; or {@link #ABSENT}
-     * @param collarPrice the furthest price that the collar allows, without the decimal point; or {@link #ABSENT}
-     */
-    public Refusal(LimitKind limitKind, Scope scope, long limitValue, long asked, long collarPrice) {
-        this(limitKind, scope, limitValue, asked, collarPrice, ABSENT, 0);
-    }
-
-    /**
      * {@return a copy of the rejection details in a report or an event; null if the message has none}
      *
      * @param wire the message's {@code refusal()}, which is null in a message of an older schema version

@@ -18,12 +18,7 @@ import org.tallystick.node.throttle.MessageRates;
  */
 public record AccessConfig(
         Boolean requireKeys, List<VerifyingKey> bootstrapKeys, SigningKey nodeKey, MessageRates rates) {
-    public static final AccessConfig DEFAULT = new AccessConfig(null, List.of(), null);
-
-    /** With the default rates. */
-    public AccessConfig(Boolean requireKeys, List<VerifyingKey> bootstrapKeys, SigningKey nodeKey) {
-        this(requireKeys, bootstrapKeys, nodeKey, MessageRates.DEFAULT);
-    }
+    public static final AccessConfig DEFAULT = new AccessConfig(null, List.of(), null, MessageRates.DEFAULT);
 
     /** Whether names alone are refused at an address; null stands for shared memory. */
     public boolean areKeysRequired(Member self) {

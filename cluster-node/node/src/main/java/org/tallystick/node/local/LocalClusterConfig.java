@@ -81,19 +81,6 @@ public record LocalClusterConfig(
         hosts = hosts == null ? null : List.copyOf(hosts);
     }
 
-    /** Leaves out where the nodes run. */
-    public LocalClusterConfig(
-            Path folder,
-            String program,
-            Integer nodes,
-            Durability durability,
-            Threading threading,
-            String heap,
-            List<String> jvmFlags,
-            Map<String, String> settings) {
-        this(folder, program, nodes, durability, threading, heap, jvmFlags, settings, null);
-    }
-
     /**
      * Begins a configuration that leaves everything out.
      *

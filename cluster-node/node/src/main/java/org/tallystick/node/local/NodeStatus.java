@@ -50,109 +50,6 @@ public record NodeStatus(
     /** Where there is no number. */
     public static final long NONE = -1;
 
-    /** Of a node that is not catching up, and names no site. */
-    public NodeStatus(
-            int id,
-            long pid,
-            State state,
-            Role role,
-            long term,
-            long commitPosition,
-            long logPosition,
-            long eventPosition,
-            long connections,
-            long snapshots,
-            Market market,
-            long diskBytes,
-            Duration uptime,
-            String warning,
-            Clocks clocks) {
-        this(
-                id,
-                pid,
-                state,
-                role,
-                term,
-                commitPosition,
-                logPosition,
-                eventPosition,
-                connections,
-                snapshots,
-                market,
-                diskBytes,
-                uptime,
-                warning,
-                clocks,
-                null,
-                Site.NONE);
-    }
-
-    /** Of a node that does not tell its clocks. */
-    public NodeStatus(
-            int id,
-            long pid,
-            State state,
-            Role role,
-            long term,
-            long commitPosition,
-            long logPosition,
-            long eventPosition,
-            long connections,
-            long snapshots,
-            Market market,
-            long diskBytes,
-            Duration uptime,
-            String warning) {
-        this(
-                id,
-                pid,
-                state,
-                role,
-                term,
-                commitPosition,
-                logPosition,
-                eventPosition,
-                connections,
-                snapshots,
-                market,
-                diskBytes,
-                uptime,
-                warning,
-                Clocks.NONE);
-    }
-
-    /** Of a node of which there is nothing to warn. */
-    public NodeStatus(
-            int id,
-            long pid,
-            State state,
-            Role role,
-            long term,
-            long commitPosition,
-            long logPosition,
-            long eventPosition,
-            long connections,
-            long snapshots,
-            Market market,
-            long diskBytes,
-            Duration uptime) {
-        this(
-                id,
-                pid,
-                state,
-                role,
-                term,
-                commitPosition,
-                logPosition,
-                eventPosition,
-                connections,
-                snapshots,
-                market,
-                diskBytes,
-                uptime,
-                null);
-    }
-
     /**
      * What the exchange of a node has, ten times a second.
      *
@@ -173,18 +70,14 @@ public record NodeStatus(
             long knownRulesVersion,
             Map<String, Long> capacityUsed) {
         /** Of a node that does not tell. */
-        public static final Market NONE =
-                new Market(NodeStatus.NONE, NodeStatus.NONE, NodeStatus.NONE, NodeStatus.NONE);
-
-        /** Of a node that does not tell its usage of the capacity limits. */
-        public Market(long sessions, long books, long orders, long lastSeq, long rulesVersion, long knownRulesVersion) {
-            this(sessions, books, orders, lastSeq, rulesVersion, knownRulesVersion, Map.of());
-        }
-
-        /** Of a node that does not tell its rules. */
-        public Market(long sessions, long books, long orders, long lastSeq) {
-            this(sessions, books, orders, lastSeq, NodeStatus.NONE, NodeStatus.NONE);
-        }
+        public static final Market NONE = new Market(
+                NodeStatus.NONE,
+                NodeStatus.NONE,
+                NodeStatus.NONE,
+                NodeStatus.NONE,
+                NodeStatus.NONE,
+                NodeStatus.NONE,
+                Map.of());
     }
 
     /**

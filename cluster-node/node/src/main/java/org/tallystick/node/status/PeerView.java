@@ -27,18 +27,13 @@ public record PeerView(
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /** A member that says nothing about a restore. */
-    public PeerView(int id, Member address, int members, NodeStatus.State state) {
-        this(id, address, members, state, null, false);
-    }
-
     /** Asks all other members of a node at once. The timeout includes the lookup of their names. */
     public static List<PeerView> around(NodeConfig node) {
         Executor threads = task -> Daemons.named("peer-view").newThread(task).start();
         List<CompletableFuture<PeerView>> asked = IntStream.range(
                         0, node.members().size())
                 .filter(id -> id != node.memberId())
-                .mapToObj(id -> new PeerView(id, node.members().get(id), 0, NodeStatus.State.UNREACHABLE))
+                .mapToObj(id -> new PeerView(id, node.members().get(id), 0, NodeStatus.State.UNREACHABLE, null, false))
                 .map(silent -> CompletableFuture.supplyAsync(() -> silent.ask(node), threads)
                         .completeOnTimeout(silent, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
                 .toList();

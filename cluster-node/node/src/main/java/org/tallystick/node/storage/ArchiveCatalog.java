@@ -283,7 +283,8 @@ public final class ArchiveCatalog {
                 descriptor.sessionId(),
                 descriptor.streamId(),
                 channel(descriptor, at + HEADER_LENGTH + header(buffer, at).length()),
-                at);
+                at,
+                null);
     }
 
     /** The channel that was recorded; empty where the entry is damaged there. */

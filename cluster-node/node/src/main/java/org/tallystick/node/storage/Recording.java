@@ -47,36 +47,6 @@ public record Recording(
         }
     }
 
-    /** A recording of an archive. */
-    public Recording(
-            Path folder,
-            long id,
-            long startPosition,
-            long stopPosition,
-            int initialTermId,
-            int segmentLength,
-            int termLength,
-            int mtuLength,
-            int sessionId,
-            int streamId,
-            String channel,
-            int descriptorOffset) {
-        this(
-                folder,
-                id,
-                startPosition,
-                stopPosition,
-                initialTermId,
-                segmentLength,
-                termLength,
-                mtuLength,
-                sessionId,
-                streamId,
-                channel,
-                descriptorOffset,
-                null);
-    }
-
     /** Those of a running archive; the folder is null where its files are elsewhere. */
     public static List<Recording> list(AeronArchive archive, Path folder) {
         List<Recording> recordings = new ArrayList<>();
@@ -110,7 +80,8 @@ public record Recording(
                         sessionId,
                         streamId,
                         originalChannel,
-                        Aeron.NULL_VALUE)));
+                        Aeron.NULL_VALUE,
+                        null)));
         return recordings;
     }
 

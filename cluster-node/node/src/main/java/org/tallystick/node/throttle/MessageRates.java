@@ -16,9 +16,4 @@ public record MessageRates(int shared, int max, int costly) {
                     "message rates must not be negative: " + shared + ", " + max + ", " + costly);
         }
     }
-
-    /** With one shared rate, or none, for all messages. */
-    public MessageRates(int shared, int max) {
-        this(shared, max, 0);
-    }
 }

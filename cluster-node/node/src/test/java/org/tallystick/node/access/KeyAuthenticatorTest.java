@@ -26,6 +26,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.Genesis;
 import org.tallystick.engine.session.Participant;
 import org.tallystick.engine.session.RegisteredKey;
+import org.tallystick.node.throttle.MessageRates;
 
 /** Challenge and response, with sessions that are played and a clock that is set. */
 class KeyAuthenticatorTest {
@@ -33,7 +34,8 @@ class KeyAuthenticatorTest {
     private static final SigningKey NODES = SigningKey.generate();
     private static final SigningKey FIRM = SigningKey.generate();
 
-    private final Gate gate = new Gate(new AccessConfig(true, List.of(BOOTSTRAP.publicKey()), NODES), null, line -> {});
+    private final Gate gate = new Gate(
+            new AccessConfig(true, List.of(BOOTSTRAP.publicKey()), NODES, MessageRates.DEFAULT), null, line -> {});
     private KeyAuthenticator authenticator = new IngressAuthenticator(gate);
     private long nowMs = 1_000;
     private long sessions;

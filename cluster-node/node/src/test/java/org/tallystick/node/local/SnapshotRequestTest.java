@@ -20,8 +20,24 @@ final class SnapshotRequestTest {
         if (looksUntilTaken-- == 0) {
             taken++;
         }
-        return new ClusterStatus(List.of(
-                new NodeStatus(0, 1, State.UP, Role.LEADER, 0, 0, 0, 0, 0, taken, Market.NONE, 0, Duration.ZERO)));
+        return new ClusterStatus(List.of(new NodeStatus(
+                0,
+                1,
+                State.UP,
+                Role.LEADER,
+                0,
+                0,
+                0,
+                0,
+                0,
+                taken,
+                Market.NONE,
+                0,
+                Duration.ZERO,
+                null,
+                NodeStatus.Clocks.NONE,
+                null,
+                NodeStatus.Site.NONE)));
     }
 
     private boolean requestUnlessBusy() {

@@ -114,7 +114,7 @@ class SlicedSnapshotsTest {
         TestNode node = TestNode.start(NodeConfig.builder(running().path)
                 .durability(durability)
                 // Less than a slice fits the window of the publication.
-                .buffers(new NodeConfig.Buffers(8192, 16 << 20, 128 << 10, 64 << 20))
+                .buffers(new NodeConfig.Buffers(8192, 16 << 20, 128 << 10, 64 << 20, 0, 256 << 20))
                 .snapshots(new NodeConfig.Snapshots(Duration.ZERO, 0, false, 2, copyLength))
                 .build());
         return node.open().bid(1, ORDERS);

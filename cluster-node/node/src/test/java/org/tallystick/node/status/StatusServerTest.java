@@ -31,6 +31,7 @@ import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.local.TestPorts;
+import org.tallystick.node.throttle.MessageRates;
 
 /** Member 1 of three, which requires keys and waits before its start. It asks the system for the size of its folder. */
 @Timeout(60)
@@ -134,7 +135,7 @@ final class StatusServerTest {
     private StatusServer launch() {
         NodeConfig config = NodeConfig.builder(folder)
                 .member(1, members)
-                .access(new AccessConfig(true, List.of(admin.publicKey()), SigningKey.generate()))
+                .access(new AccessConfig(true, List.of(admin.publicKey()), SigningKey.generate(), MessageRates.DEFAULT))
                 .build();
         Gate gate = new Gate(config.access(), self, warnings::add);
         return StatusServer.launch(new OwnStatus(config, gate, null, () -> REASON), null, warnings::add);

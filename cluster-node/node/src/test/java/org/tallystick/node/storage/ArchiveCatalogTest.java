@@ -107,6 +107,7 @@ class ArchiveCatalogTest {
                 recording.sessionId(),
                 recording.streamId(),
                 recording.channel(),
-                descriptorOffset);
+                descriptorOffset,
+                null);
     }
 }

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 /** What of a log may go. */
 class LogPurgeTest {
     private static final long MB = 1 << 20;
-    private static final Recording LOG =
-            new Recording(Path.of("archive"), 3, 0, -1, 0, (int) (64 * MB), (int) (16 * MB), 8192, 1, 100, "log", 0);
+    private static final Recording LOG = new Recording(
+            Path.of("archive"), 3, 0, -1, 0, (int) (64 * MB), (int) (16 * MB), 8192, 1, 100, "log", 0, null);
     private static final List<LogEntries.Snapshot> SNAPSHOTS =
             List.of(snapshot(400 * MB + 96), snapshot(300 * MB + 32));
 

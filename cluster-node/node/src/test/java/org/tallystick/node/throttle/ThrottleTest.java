@@ -56,7 +56,7 @@ class ThrottleTest {
 
     @Test
     void shouldKeepAFloodToTheSharedRateWhileAnotherTrades() {
-        leader = new PlayedLeader(new MessageRates(5_000, 0), ClockMode.LOG);
+        leader = new PlayedLeader(new MessageRates(5_000, 0, 0), ClockMode.LOG);
         leader.join(OTHER, OTHER);
 
         leader.run(2_000, () -> {
@@ -72,7 +72,7 @@ class ThrottleTest {
 
     @Test
     void shouldGiveFullSpeedBackWhenTheOthersStopTrading() {
-        leader = new PlayedLeader(new MessageRates(5_000, 0), ClockMode.LOG);
+        leader = new PlayedLeader(new MessageRates(5_000, 0, 0), ClockMode.LOG);
         leader.join(OTHER, OTHER);
         tradeAsOther();
         leader.run(2_200, this::flood);
@@ -195,7 +195,7 @@ class ThrottleTest {
 
     @Test
     void shouldTakeTheLowerOfCeilingAndLimit() {
-        leader = new PlayedLeader(new MessageRates(0, 200), ClockMode.LOG);
+        leader = new PlayedLeader(new MessageRates(0, 200, 0), ClockMode.LOG);
         leader.join(OTHER, OTHER);
         leader.limit(OTHER, 100);
 
@@ -245,7 +245,7 @@ class ThrottleTest {
 
     @Test
     void shouldGiveAllStrangersOneAllowanceAndNotTheOneOfTheSessionThatTheyName() {
-        leader = new PlayedLeader(new MessageRates(0, 100), ClockMode.LOG);
+        leader = new PlayedLeader(new MessageRates(0, 100, 0), ClockMode.LOG);
 
         IntStream.range(10, 20).forEach(id -> repeat(500, () -> leader.send(id, FLOODER, ORDER)));
 
@@ -256,7 +256,7 @@ class ThrottleTest {
 
     @Test
     void shouldMoveWhatWaitsToTheParticipantOnceTheServiceNamesIt() {
-        leader = new PlayedLeader(new MessageRates(0, 100), ClockMode.LOG);
+        leader = new PlayedLeader(new MessageRates(0, 100, 0), ClockMode.LOG);
         repeat(1_500, () -> leader.order(OTHER));
 
         leader.join(OTHER, OTHER);
@@ -312,7 +312,7 @@ class ThrottleTest {
 
     @Test
     void shouldNotHoldUpTheOtherParticipantsOfAGateway() {
-        leader = new PlayedLeader(new MessageRates(5_000, 0), ClockMode.LOG);
+        leader = new PlayedLeader(new MessageRates(5_000, 0, 0), ClockMode.LOG);
         leader.join(GATEWAY, GATEWAY);
         leader.attach(20, GATEWAY, FLOODER);
         leader.attach(30, GATEWAY, OTHER);
@@ -434,7 +434,7 @@ class ThrottleTest {
         ThrottleLink link = leader.link;
         long[] position = {0};
         Throttle throttle = new Throttle(
-                new MessageRates(5_000, 0), link, (id, bytes, offset, length) -> ++position[0], line -> {});
+                new MessageRates(5_000, 0, 0), link, (id, bytes, offset, length) -> ++position[0], line -> {});
         link.tell(senders -> {
             senders.onClockMode(ClockMode.LOG);
             senders.onConnection(1_000, GATEWAY);

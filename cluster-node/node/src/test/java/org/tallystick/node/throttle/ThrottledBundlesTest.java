@@ -46,7 +46,7 @@ final class ThrottledBundlesTest {
 
     @Test
     void shouldKeepBundlesToTheSharedRate() {
-        leader = new PlayedLeader(new MessageRates(5_000, 0), ClockMode.LOG);
+        leader = new PlayedLeader(new MessageRates(5_000, 0, 0), ClockMode.LOG);
         leader.join(OTHER, OTHER);
         leader.run(2_000, () -> {
             leader.order(OTHER);

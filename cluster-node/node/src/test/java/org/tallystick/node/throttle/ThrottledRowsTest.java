@@ -101,7 +101,7 @@ class ThrottledRowsTest {
 
     @Test
     void shouldKeepRowsToASharedRate() {
-        leader = new PlayedLeader(new MessageRates(5_000, 0), ClockMode.LOG);
+        leader = new PlayedLeader(new MessageRates(5_000, 0, 0), ClockMode.LOG);
         leader.join(OTHER, OTHER);
 
         leader.run(1_000, () -> {
@@ -137,7 +137,7 @@ class ThrottledRowsTest {
 
     @Test
     void shouldNotSpendTheAllowanceOfASessionThatRowsOnlyName() {
-        leader = new PlayedLeader(new MessageRates(0, 100), ClockMode.LOG);
+        leader = new PlayedLeader(new MessageRates(0, 100, 0), ClockMode.LOG);
 
         repeat(100, () -> leader.offer(10, leader.rowsOf(FLOODER, ORDERS)));
         leader.run(1);

@@ -72,17 +72,14 @@ final class OrderRelay implements Service, RelayedClient, ClusterLink.Listener {
             return 1;
         }
         ConnectionConfig usual = upstream.exchange.connectionConfig("");
-        ConnectionConfig config = new ConnectionConfig(
-                usual.aeronFolder(),
-                withShortTerms(usual.ingressChannel()),
-                usual.ingressEndpoints(),
-                usual.egressChannel(),
-                usual.egressStreamId(),
-                "",
-                usual.timeout(),
-                upstream.idle,
-                usual.newLeaderTimeout(),
-                ONCE);
+        ConnectionConfig config = ConnectionConfig.of(usual.aeronFolder(), usual.ingressEndpoints(), "")
+                .ingressChannel(withShortTerms(usual.ingressChannel()))
+                .responsesTo(usual.egressChannel())
+                .egressStreamId(usual.egressStreamId())
+                .timeout(usual.timeout())
+                .idle(upstream.idle)
+                .newLeaderTimeout(usual.newLeaderTimeout())
+                .reconnection(ONCE);
         link = new AeronClusterLink(config, this, upstream.driver.share(), this);
         upstream.links++;
         return 1;

@@ -42,20 +42,6 @@ public record FeedConfig(
         Consumer<String> log,
         EventRecord backup) {
 
-    /** Without a backup. */
-    public FeedConfig(
-            ExchangeEndpoint exchange,
-            Path folder,
-            String address,
-            String channel,
-            boolean isOpen,
-            Set<VerifyingKey> bootstrapKeys,
-            Duration keep,
-            boolean isFromPeer,
-            Consumer<String> log) {
-        this(exchange, folder, address, channel, isOpen, bootstrapKeys, keep, isFromPeer, log, null);
-    }
-
     public FeedConfig {
         FeedAddress.check(address);
         if (keep != null && (keep.isNegative() || keep.isZero())) {

@@ -21,10 +21,6 @@ public record HistoryPage(RowRange range, boolean isNewestFirst) {
     private static final int DEFAULT_ROWS = 100;
     private static final int MAX_ROWS = 1_000;
 
-    HistoryPage(RowRange range) {
-        this(range, false);
-    }
-
     /** A page of events, up to the market's last one. */
     static HistoryPage ofEvents(Call call, long seq) {
         long before = call.number("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);

@@ -21,7 +21,7 @@ final class HistoryPageTest {
     })
     void shouldSearchOnlyTheNearEnd(boolean isForward, long lastSeq, String expected) {
         StringBuilder searched = new StringBuilder();
-        ObjectNode answer = new HistoryPage(RowRange.upTo(lastSeq, isForward, 3))
+        ObjectNode answer = new HistoryPage(RowRange.upTo(lastSeq, isForward, 3), false)
                 .search(
                         10,
                         "rows",

@@ -424,7 +424,7 @@ public final class CryptoImporter extends Importer {
             return;
         }
         int instrument = instruments.computeIfAbsent(record.symbol, symbol -> {
-            InstrumentSpec spec = new InstrumentSpec(symbol, need.price, 1, need.qty, 1);
+            InstrumentSpec spec = InstrumentSpec.of(symbol, need.price, 1, need.qty, 1);
             int index = market.define(spec);
             mapper.define(spec, index);
             return index;
