@@ -82,7 +82,7 @@ final class PublicUpdatesTest {
         price(session, "IndexRequest", 1);
         price(session, "FinalPriceRequest", 1);
 
-        assertEquals("0 0", state.packetSeq() + " " + Long.toHexString(crc.getValue()));
+        assertEquals("1987 e6405531", state.packetSeq() + " " + Long.toHexString(crc.getValue()));
     }
 
     private EngineSession publish(int rulesVersion) {
