@@ -13,11 +13,6 @@
   <name>tallystick-terminal</name>
   <description>The tally command line.</description>
 
-  <properties>
-    <!-- Where the first two releases left their jars. Users' scripts still name it. -->
-    <former.target>${project.basedir}/../client/terminal/target</former.target>
-  </properties>
-
   <dependencies>
     <!-- Java opens the jars in this order until it finds a class, so those of the short commands come first. -->
     <dependency>
@@ -165,13 +160,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
-        <configuration>
-          <filesets>
-            <fileset>
-              <directory>${former.target}</directory>
-            </fileset>
-          </filesets>
-        </configuration>
         <executions>
           <execution>
             <!-- Before copy-libraries, which would warn about each jar that it replaces. -->
@@ -276,11 +264,6 @@
                 <sync todir="${project.build.directory}/lib/bench">
                   <fileset dir="${tallystick.root}/perf/target/bench"/>
                 </sync>
-                <!-- Copies, not links: earlier manuals pack and copy this folder. -->
-                <sync todir="${former.target}/lib">
-                  <fileset dir="${project.build.directory}/lib"/>
-                </sync>
-                <copy file="${project.build.directory}/tally.jar" todir="${former.target}" overwrite="true"/>
               </target>
             </configuration>
           </execution>

@@ -18,10 +18,8 @@ trap 'rm -rf "$unpacked"' EXIT
 tar -xzf "${archives[0]}" -C "$unpacked" --strip-components=1
 chmod 755 "$unpacked"
 
-for folder in cli/target client/terminal/target; do
-    diff -rq "$unpacked/lib" "$folder/lib" || die "$folder/lib differs from the archive's lib"
-    [[ $("$java" -jar "$folder/tally.jar" --version) == "tally $version"$'\n'* ]] || die "$folder/tally.jar is not version $version"
-done
+diff -rq "$unpacked/lib" cli/target/lib || die "cli/target/lib differs from the archive's lib"
+[[ $("$java" -jar cli/target/tally.jar --version) == "tally $version"$'\n'* ]] || die "cli/target/tally.jar is not version $version"
 chart=scripts/kubernetes/tallystick
 diff -rq "$chart" "$unpacked/$chart" || die "the archive's Helm chart is incomplete"
 diff -rq -x '.clang-*' -x build -x codecs client/cpp "$unpacked/client/cpp" || die "the archive's C++ client is incomplete"
