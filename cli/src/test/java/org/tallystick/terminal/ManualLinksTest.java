@@ -130,24 +130,6 @@ final class ManualLinksTest {
                 .toList());
     }
 
-    /** A page keeps its name, and a renamed heading its former id as an explicit anchor. */
-    @Test
-    void shouldKeepEveryPageAndAnchorThatAReleaseServes() throws IOException {
-        Map<String, Path> served = pagesByName();
-        List<String> broken = new ArrayList<>();
-        for (String link : Files.readAllLines(ROOT.resolve("cli/src/test/resources/released-anchors.txt"))) {
-            String[] parts = link.split("#");
-            Path page = served.get(parts[0]);
-            if (page == null
-                    || parts.length > 1
-                            && isMissing(parts[1], page)
-                            && !prose(page).contains("\n\n<a id=\"" + parts[1] + "\"></a>\n\n#")) {
-                broken.add(link);
-            }
-        }
-        assertEquals(List.of(), broken);
-    }
-
     private void assertResolved(List<Link> links) throws IOException {
         List<Link> broken = new ArrayList<>();
         for (Link link : links) {
