@@ -614,7 +614,7 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The name that Java derived from the file name of earlier releases, so that "requires" keeps working. -->
+            <!-- The name that programs give in "requires". -->
             <id>module-name</id>
             <goals>
               <goal>regex-property</goal>

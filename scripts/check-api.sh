@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
-# Compares the supported Java API of this checkout with each release, using japicmp. docs/compatibility.md lists both.
-# To add a release, add a row with its commit to the table of releases there.
+# Compares the Java API of this checkout with the names that the user docs of the newest release teach, using japicmp.
+# That release is the last one in the table of docs/compatibility.md.
 #
-#   --newest  compares with the newest release only, which has passed this check against the older ones
-#   --list    prints the commits of the releases, oldest first
+#   --release  only prints the commit of that release
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -36,32 +35,22 @@ build() {
 }
 
 # shellcheck disable=SC2016 # The backticks are Markdown.
-commits=$(sed -nE 's/^\| `([0-9a-f]{7,40})` \| [0-9].*/\1/p' docs/compatibility.md)
-[[ -n $commits ]] || die "docs/compatibility.md lists no release"
+commit=$(sed -nE 's/^\| [0-9.]+[^|]* \| `([0-9a-f]{7,40})` \|.*/\1/p' docs/compatibility.md | tail -n 1)
+[[ -n $commit ]] || die "docs/compatibility.md lists no release"
 case ${1-} in
-    --list) echo "$commits" && exit ;;
-    --newest) commits=${commits##*$'\n'} ;;
-    ?*) die "unknown option $1: expected --newest or --list" ;;
+    --release) echo "$commit" && exit ;;
+    ?*) die "unknown option $1: expected --release" ;;
 esac
-jars=()
-for commit in $commits; do
-    jars+=("$releases/$commit.jar")
-    [[ -f $releases/$commit.jar ]] || git cat-file -e "$commit^{commit}" 2>/dev/null ||
-        die "the Git history lacks release $commit. In a shallow clone, run: git fetch --unshallow"
-done
+git cat-file -e "$commit^{commit}" 2>/dev/null ||
+    die "the Git history lacks release $commit. In a shallow clone, run: git fetch --unshallow"
 
 # Builds this checkout if it is out of date.
 scripts/tally --version
 
-for commit in $commits; do
-    [[ -f $releases/$commit.jar ]] || build "$commit" &
-done
-status=0
-mvn -B -q -N -Pjapicmp dependency:build-classpath -DincludeScope=runtime -Dmdep.outputFile=target/japicmp.classpath || status=$?
-wait
-((status == 0)) || die "Maven could not resolve japicmp"
-for commit in $commits; do
-    [[ -f $releases/$commit.jar ]] || die "release $commit did not compile; its sources are in $releases/$commit.work"
-done
+[[ -f $releases/$commit.jar ]] || (build "$commit")
+mvn -B -q -N -Pjapicmp dependency:build-classpath -DincludeScope=runtime -Dmdep.outputFile=target/japicmp.classpath
+git grep -h '' "$commit" -- README.md docs/start.md docs/{clients,trading,operating,reference}/'*.md' >target/taught.md
+git grep -h '' "$commit" -- 'client/examples/src/main/*.java' >target/taught-examples.txt
 
-exec "${bin}java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m -cp "$(<target/japicmp.classpath)" scripts/api/ApiCheck.java "${jars[@]}"
+exec "${bin}java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m -cp "$(<target/japicmp.classpath)" \
+    scripts/api/ApiCheck.java "$releases/$commit.jar" target/taught.md target/taught-examples.txt

@@ -57,7 +57,7 @@ tests damage 4 'power losses, flipped bits and solvency checks of the record' \
 tests clusters 10 'more pauses, clients and kills of the relay, and a crash with 10,000 accounts' \
     cli,cluster-node/system-tests ProcessesTest,ManyClientsTest,LongLifeTest,CrashTest,RelayProcessTest \
     system.long=true relay.kills=12 crash.accounts=10000
-part lint 20 'every Java file, and the API of every release' .ci/lint
+part lint 20 'every Java and C++ file' .ci/lint
 part venues 15 '10,000 simulated venues, dense with faults' scripts/simulate-venue.sh --seeds 10000
 part years 15 '20 simulated venues, ten years each' scripts/simulate-venue.sh --seeds 20 --years 10
 part fuzz 65 'all decoders and parsers, with Jazzer' scripts/fuzz.sh --total --seed 1 3600

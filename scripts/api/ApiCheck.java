@@ -2,11 +2,9 @@ import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.filter.ClassFilter;
-import japicmp.model.AccessModifier;
 import japicmp.model.JApiBehavior;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
-import japicmp.model.JApiHasAccessModifier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileSystem;
@@ -16,9 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
@@ -29,106 +25,143 @@ import java.util.zip.ZipFile;
 import javassist.CannotCompileException;
 import javassist.ClassPool;
 import javassist.CtClass;
+import javassist.CtConstructor;
+import javassist.CtMember;
+import javassist.Modifier;
 import javassist.NotFoundException;
 
-/** Runs japicmp for {@code scripts/check-api.sh}. The arguments are the jars of the releases, oldest first. */
+/**
+ * Runs japicmp for {@code scripts/check-api.sh}, on the names that a release teaches. The arguments are the release's jar, the text
+ * of its user docs, and the source of its examples.
+ *
+ * <p>A member is taught if its type is, and its name occurs in an example, a Java block or a code span. A constructor must follow
+ * {@code new}. A type is taught if its name occurs there, if a taught type extends it, or if a taught member takes or returns it.
+ */
 public final class ApiCheck {
     private static final String ROOT = "org.tallystick.";
-    private static final Path PAGE = Path.of("docs/compatibility.md");
+    private static final String INTERNAL = ROOT + "codecs.InternalApi";
     private static final Path EXCEPTIONS = Path.of("scripts/api/exceptions.txt");
-    private static final Pattern NAME = Pattern.compile("`([^`]+)`");
 
-    private final Set<String> supported = new TreeSet<>();
-    private final List<String> problems = new ArrayList<>();
-    private final List<String> exceptions = Files.readAllLines(EXCEPTIONS);
-    private final List<Path> jars;
+    /** The libraries, and the classes that start a node or a gateway. Elsewhere, a name such as {@code Session} matches by chance. */
+    private static final Pattern LIBRARY = Pattern.compile("(?!.*\\binternal\\.|flow\\.fault\\.)"
+            + "(codecs|client|admin|embedded|connector|flow)\\..*|(node|node\\.local|gateway)\\.[^.]*");
 
-    private ApiCheck() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("cli/target/lib"))) {
-            jars = files.filter(Files::isRegularFile).sorted().toList();
-        }
-    }
+    private static final Pattern CODE = Pattern.compile("(?s)```java(.*?)```|```.*?```|`([^`]+)`");
+    private static final Pattern COMMENT = Pattern.compile("(?s)/\\*.*?\\*/|//[^\\n]*");
+    private static final Pattern WORD = Pattern.compile("\\w+");
+    private static final Pattern NEW = Pattern.compile("new (?:\\w+\\.)*(\\w+)");
+    private static final Pattern TYPE_IN_SIGNATURE = Pattern.compile("L(org/tallystick/[^;<]+)");
 
-    public static void main(String[] releases) throws IOException, NotFoundException, CannotCompileException {
-        ApiCheck check = new ApiCheck();
-        check.readPage();
-        for (String release : releases) {
-            check.problems.addAll(check.compare(Path.of(release), check.jars));
-        }
-        if (check.problems.isEmpty()) {
-            check.removeMethod(Path.of(releases[releases.length - 1]));
-        }
-        if (!check.problems.isEmpty()) {
-            check.problems.forEach(System.err::println);
-            System.err.println("check-api: failed. Restore what a release had, or explain the break in " + EXCEPTIONS);
-            System.exit(1);
-        }
-        System.out.println("check-api: passed, and detected the removal");
-    }
+    private final Path release;
+    private final ClassPool released = new ClassPool(true);
+    private final Set<String> words;
+    private final Set<String> constructed;
+    private final Set<String> taughtTypes = new TreeSet<>();
 
-    /** Takes the supported names from the page's tables, and compares them with what the jars contain. */
-    private void readPage() throws IOException {
-        boolean isLibrary = false;
-        for (String line : Files.readAllLines(PAGE)) {
-            if (line.startsWith("#")) {
-                isLibrary = line.equals("### Libraries");
-            } else if (line.startsWith("| `tallystick-")) {
-                List<String> row =
-                        NAME.matcher(line).results().map(name -> name.group(1)).toList();
-                readRow(row.get(0), row.subList(1, row.size()), isLibrary);
+    private ApiCheck(Path release, String docs, String examples) throws IOException, NotFoundException {
+        this.release = release;
+        String code = COMMENT.matcher(examples).replaceAll("")
+                + CODE.matcher(docs)
+                        .results()
+                        .map(span -> span.group(1) + " " + span.group(2))
+                        .collect(Collectors.joining("\n"));
+        words = WORD.matcher(code).results().map(word -> word.group()).collect(Collectors.toSet());
+        constructed = NEW.matcher(code).results().map(call -> call.group(1)).collect(Collectors.toSet());
+        released.appendClassPath(release.toString());
+        try (ZipFile jar = new ZipFile(release.toFile())) {
+            List<String> files = jar.stream()
+                    .map(ZipEntry::getName)
+                    .filter(name -> name.endsWith(".class"))
+                    .toList();
+            for (String file : files) {
+                String name = file.substring(0, file.lastIndexOf('.')).replace('/', '.');
+                if (Stream.of(simple(name).split("\\$")).allMatch(words::contains)) {
+                    teach(name);
+                }
             }
         }
     }
 
-    private void readRow(String artifact, List<String> names, boolean isLibrary) throws IOException {
-        supported.addAll(names);
-        try (ZipFile jar = new ZipFile(jarOf(artifact).toFile())) {
-            List<String> classes = jar.stream()
-                    .map(ZipEntry::getName)
-                    .filter(file -> file.endsWith(".class"))
-                    .map(file -> file.substring(ROOT.length(), file.lastIndexOf('.')))
-                    .map(file -> file.replace('/', '.'))
-                    .toList();
-            Set<String> packages = classes.stream().map(ApiCheck::packageOf).collect(Collectors.toSet());
-            names.stream()
-                    .filter(name -> !classes.contains(name) && !packages.contains(name))
-                    .forEach(name -> problems.add(PAGE + " lists " + name + ", which is not in " + artifact));
-            packages.stream()
-                    .filter(name -> isLibrary && !names.contains(name) && !name.matches(".*\\binternal\\b.*"))
-                    .forEach(name -> problems.add(PAGE + " does not list the package " + name + " of " + artifact));
+    public static void main(String[] args) throws IOException, NotFoundException, CannotCompileException {
+        ApiCheck check =
+                new ApiCheck(Path.of(args[0]), Files.readString(Path.of(args[1])), Files.readString(Path.of(args[2])));
+        List<Path> build;
+        try (Stream<Path> files = Files.list(Path.of("cli/target/lib"))) {
+            build = files.filter(Files::isRegularFile).sorted().toList();
+        }
+        Set<String> problems = check.compare(build);
+        problems.removeAll(Files.readAllLines(EXCEPTIONS));
+        if (!problems.isEmpty()) {
+            problems.forEach(System.err::println);
+            fail("restore what the release teaches, or explain the break in " + EXCEPTIONS);
+        }
+        if (!check.compare(check.withoutPoll(build)).contains("client.trading.Trader#poll() METHOD_REMOVED")) {
+            fail("the check did not detect the removal of Trader.poll");
+        }
+        System.out.println(
+                "check-api: passed for " + check.taughtTypes.size() + " types, and detected a removal made on purpose");
+    }
+
+    private static void fail(String message) {
+        System.err.println("check-api: " + message);
+        System.exit(1);
+    }
+
+    /** Adds a public type of a library, and the types that a program meets by using it. */
+    private void teach(String name) throws NotFoundException {
+        if (!name.startsWith(ROOT) || !LIBRARY.matcher(name.substring(ROOT.length())).matches()) {
+            return;
+        }
+        CtClass type = released.get(name);
+        if (!isPublic(type) || !taughtTypes.add(name)) {
+            return;
+        }
+        List<String> met = new ArrayList<>(List.of(type.getClassFile2().getInterfaces()));
+        met.add(type.getClassFile2().getSuperclass());
+        Stream.<CtMember>concat(Stream.of(type.getDeclaredFields()), Stream.of(type.getDeclaredBehaviors()))
+                .filter(this::isTaught)
+                .flatMap(member -> TYPE_IN_SIGNATURE
+                        .matcher(member.getSignature() + member.getGenericSignature())
+                        .results())
+                .forEach(found -> met.add(found.group(1).replace('/', '.')));
+        for (String other : met) {
+            teach(other);
         }
     }
 
-    /** The incompatibilities that have no exception, and the exceptions that match none. */
-    private List<String> compare(Path release, List<Path> build) {
-        String commit = release.getFileName().toString().replace(".jar", "");
-        Map<String, JApiClass> types = new TreeMap<>();
-        japicmp(release, build).forEach(type -> types.put(type.getFullyQualifiedName(), type));
-        List<JApiClass> released =
-                types.values().stream().filter(type -> wasVisible(type, types)).toList();
+    private static boolean isPublic(CtClass type) throws NotFoundException {
+        return Modifier.isPublic(type.getModifiers())
+                && !type.hasAnnotation(INTERNAL)
+                && (type.getDeclaringClass() == null || isPublic(type.getDeclaringClass()));
+    }
+
+    private boolean isTaught(CtMember member) {
+        boolean isVisible = Modifier.isPublic(member.getModifiers()) || Modifier.isProtected(member.getModifiers());
+        boolean isNamed = member instanceof CtConstructor
+                ? constructed.contains(member.getName().replaceAll(".*\\$", ""))
+                : words.contains(member.getName());
+        return isVisible && isNamed && !member.hasAnnotation(INTERNAL);
+    }
+
+    /** The binary and source incompatibilities of a build. */
+    private Set<String> compare(List<Path> build) {
         Set<String> found = new TreeSet<>();
-        for (JApiClass type : released) {
-            String name = commit + " " + type.getFullyQualifiedName().substring(ROOT.length());
+        for (JApiClass type : japicmp(build)) {
+            String name = type.getFullyQualifiedName().substring(ROOT.length());
             forEachPart(type, (member, part) -> part.getCompatibilityChanges().stream()
                     .filter(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())
+                    // A superclass is compared by itself, where only its taught members count.
+                    .filter(change -> !change.getType().name().endsWith("_IN_SUPERCLASS"))
                     .forEach(change -> found.add(name + member + " " + change.getType())));
         }
-        List<String> unexpected = new ArrayList<>(found);
-        unexpected.removeAll(exceptions);
-        System.out.printf(
-                "japicmp against %s: %d types, %d known exceptions, %d incompatible%n",
-                commit, released.size(), found.size() - unexpected.size(), unexpected.size());
-        exceptions.stream()
-                .filter(line -> line.startsWith(commit) && !found.contains(line))
-                .forEach(line -> unexpected.add(EXCEPTIONS + " no longer needs: " + line));
-        return unexpected;
+        return found;
     }
 
     /** Throws if a class that either side needs is missing. */
-    private List<JApiClass> japicmp(Path release, List<Path> build) {
+    private List<JApiClass> japicmp(List<Path> build) {
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.setClassPathMode(JarArchiveComparatorOptions.ClassPathMode.TWO_SEPARATE_CLASSPATHS);
-        options.getFilters().getIncludes().add((ClassFilter) this::isSupported);
+        options.getFilters().getIncludes().add((ClassFilter) type -> taughtTypes.contains(type.getName()));
         options.getOldClassPath().add(release.toString());
         List<JApiCmpArchive> ours = new ArrayList<>();
         for (Path jar : build) {
@@ -143,13 +176,8 @@ public final class ApiCheck {
         return new JarArchiveComparator(options).compare(List.of(old), ours);
     }
 
-    private boolean isSupported(CtClass type) {
-        String outer = type.getName().substring(ROOT.length()).split("\\$")[0];
-        return supported.contains(outer) || supported.contains(packageOf(outer));
-    }
-
-    /** Visits all that japicmp can report on. A class that is gone counts once, not with each member. */
-    private static void forEachPart(JApiClass type, BiConsumer<String, JApiCompatibility> visitor) {
+    /** Visits what japicmp can report on a type and its taught members. A class that is gone counts once, not with each member. */
+    private void forEachPart(JApiClass type, BiConsumer<String, JApiCompatibility> visitor) {
         visitor.accept("", type);
         if (type.getNewClass().isEmpty()) {
             return;
@@ -158,40 +186,33 @@ public final class ApiCheck {
         type.getGenericTemplates().forEach(template -> visitor.accept("", template));
         type.getInterfaces().forEach(face -> visitor.accept(":" + simple(face.getFullyQualifiedName()), face));
         type.getFields().stream()
-                .filter(ApiCheck::isVisible)
+                .filter(field -> field.getOldFieldOptional().map(this::isTaught).orElse(false))
                 .forEach(field -> visitor.accept("#" + field.getName(), field));
+        List<JApiBehavior> members = new ArrayList<>();
+        type.getConstructors().stream()
+                .filter(constructor -> constructor.getOldConstructor().map(this::isTaught).orElse(false))
+                .forEach(members::add);
+        // A new method counts too: an abstract one breaks existing implementations.
         type.getMethods().stream()
-                .filter(ApiCheck::isVisible)
-                .forEach(method -> visitor.accept(signature(method), method.getReturnType()));
-        Stream.concat(type.getConstructors().stream(), type.getMethods().stream())
-                .filter(ApiCheck::isVisible)
-                .forEach(member -> {
-                    String signature = signature(member);
-                    visitor.accept(signature, member);
-                    member.getParameters().forEach(parameter -> visitor.accept(signature, parameter));
-                    member.getGenericTemplates().forEach(template -> visitor.accept(signature, template));
+                .filter(method -> method.getOldMethod().map(this::isTaught).orElse(true))
+                .forEach(method -> {
+                    members.add(method);
+                    visitor.accept(signature(method), method.getReturnType());
                 });
+        for (JApiBehavior member : members) {
+            String signature = signature(member);
+            visitor.accept(signature, member);
+            member.getParameters().forEach(parameter -> visitor.accept(signature, parameter));
+            member.getGenericTemplates().forEach(template -> visitor.accept(signature, template));
+        }
     }
 
-    private static boolean wasVisible(JApiClass type, Map<String, JApiClass> types) {
-        String name = type.getFullyQualifiedName();
-        int nested = name.lastIndexOf('$');
-        JApiClass outer = nested < 0 ? null : types.get(name.substring(0, nested));
-        return type.getOldClass().isPresent()
-                && isVisible(type)
-                && (nested < 0 || outer != null && wasVisible(outer, types));
-    }
-
-    /** A new member counts too: an abstract method breaks existing implementations. */
-    private static boolean isVisible(JApiHasAccessModifier part) {
-        AccessModifier access = part.getAccessModifier().getOldModifier().orElse(AccessModifier.PUBLIC);
-        return access == AccessModifier.PUBLIC || access == AccessModifier.PROTECTED;
-    }
-
-    /** Proves that the check can fail. */
-    private void removeMethod(Path release) throws IOException, NotFoundException, CannotCompileException {
-        System.out.println("check-api: once more, with Trader.poll removed on purpose");
-        Path original = jarOf("tallystick-client-api");
+    /** The build with {@code Trader.poll} removed, to prove that the check can fail. */
+    private List<Path> withoutPoll(List<Path> build) throws IOException, NotFoundException, CannotCompileException {
+        Path original = build.stream()
+                .filter(jar -> jar.getFileName().toString().startsWith("tallystick-client-api-"))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("cli/target/lib has no jar of tallystick-client-api"));
         Path copy = release.resolveSibling("tallystick-without-poll.jar");
         Files.copy(original, copy, StandardCopyOption.REPLACE_EXISTING);
         try (FileSystem jar = FileSystems.newFileSystem(copy)) {
@@ -203,18 +224,7 @@ public final class ApiCheck {
             trader.removeMethod(trader.getDeclaredMethod("poll"));
             Files.write(file, trader.toBytecode());
         }
-        List<Path> build = new ArrayList<>(jars);
-        build.set(build.indexOf(original), copy);
-        if (compare(release, build).stream().noneMatch(line -> line.endsWith("Trader#poll() METHOD_REMOVED"))) {
-            problems.add("the check did not detect the removal of Trader.poll");
-        }
-    }
-
-    private Path jarOf(String artifact) {
-        return jars.stream()
-                .filter(jar -> jar.getFileName().toString().matches(artifact + "-\\d.*"))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("cli/target/lib has no jar of " + artifact));
+        return build.stream().map(jar -> jar.equals(original) ? copy : jar).toList();
     }
 
     private static String signature(JApiBehavior member) {
@@ -225,9 +235,5 @@ public final class ApiCheck {
 
     private static String simple(String name) {
         return name.substring(name.lastIndexOf('.') + 1);
-    }
-
-    private static String packageOf(String name) {
-        return name.substring(0, name.lastIndexOf('.'));
     }
 }
