@@ -17,6 +17,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.base.WakingIdle;
+import org.tallystick.codecs.internal.StatedSchema;
 import org.tallystick.perf.rig.Access;
 import org.tallystick.perf.rig.Peer;
 import org.tallystick.perf.rig.PeerLostException;
@@ -68,7 +69,7 @@ public final class EchoClient implements Peer, EgressListener {
                 .ownsAeronClient(false)
                 .ingressChannel(access.ingressChannel())
                 .ingressEndpoints(access.ingressEndpoints())
-                .egressChannel(access.egressChannel())
+                .egressChannel(StatedSchema.addTo(access.egressChannel()))
                 .egressStreamId(access.egressStreamId())
                 .egressListener(this)
                 .idleStrategy(access.idle())
