@@ -1,6 +1,5 @@
 package org.tallystick.testing;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -10,30 +9,31 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The sources of a release, and the jars of its codecs and its client. */
+/** A built checkout of the last release. */
 public record Release(Path folder) {
-    /**
-     * The release in {@code released-COMMIT} below the folder that {@code TALLYSTICK_RELEASES} names, or else below {@code
-     * target}. A missing release is built from the history.
-     */
-    public static Release of(String commit) throws IOException, InterruptedException {
-        String kept = System.getenv("TALLYSTICK_RELEASES");
+    private static final String COMMIT = "31c79363";
+
+    /** Builds the release from the history, once, below the folder that {@code TALLYSTICK_RELEASES} names, or else {@code target}. */
+    public static Release last() throws IOException, InterruptedException {
+        String kept =
+                System.getenv().getOrDefault("TALLYSTICK_RELEASES", System.getProperty("tallystick.root") + "/target");
         Release release = new Release(
-                Path.of(kept == null ? "target" : kept, "released-" + commit).toAbsolutePath());
-        if (release.clientJars().size() < 2) {
-            Files.createDirectories(release.folder);
-            String export = "git -C \"$0\" archive " + commit + " | tar -x";
-            assumeTrue(release.run(export), "this checkout lacks commit " + commit);
-            assertTrue(release.run("mvn -B -q -pl client/api -am package -Dmaven.test.skip"), commit + " builds");
-        }
-        assertEquals(2, release.clientJars().size(), "the jars of the codecs and the client below " + release.folder);
+                Files.createDirectories(Path.of(kept, "checkout-" + COMMIT)).toAbsolutePath());
+        assumeTrue(
+                release.run("git -C \"$0\" archive " + COMMIT + " | tar -x"), "this checkout lacks commit " + COMMIT);
+        assertTrue(release.run("scripts/tally --version"), COMMIT + " builds");
         return release;
     }
 
+    public Path launcher() {
+        return folder.resolve("scripts/tally");
+    }
+
+    /** The jars of the codecs and the client library. */
     public List<String> clientJars() throws IOException {
-        try (Stream<Path> files = Files.isDirectory(folder) ? Files.walk(folder) : Stream.empty()) {
+        try (Stream<Path> files = Files.list(folder.resolve("cli/target/lib"))) {
             return files.map(Path::toString)
-                    .filter(file -> file.matches(".*(codecs|client-api)(-[\\d.]+(-SNAPSHOT)?)?\\.jar"))
+                    .filter(file -> file.matches(".*tallystick-(codecs|client-api)-[\\d.]+\\.jar"))
                     .toList();
         }
     }

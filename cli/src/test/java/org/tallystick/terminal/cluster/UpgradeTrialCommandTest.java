@@ -2,9 +2,7 @@ package org.tallystick.terminal.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,11 +13,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.shell.Typed;
+import org.tallystick.testing.Release;
 
 /** {@code tally cluster upgrade-trial}, from release 0.5.0 in this repository's history. */
 final class UpgradeTrialCommandTest {
-    private static final String OLD_COMMIT = "31c79363";
-
     private final StringWriter out = new StringWriter();
 
     @TempDir
@@ -36,7 +33,7 @@ final class UpgradeTrialCommandTest {
     void shouldLoseNothingFromTheOldBuildToTheNewRules() throws Exception {
         String built = System.getenv("TALLYSTICK_OLD_BUILD");
 
-        int exitCode = trial(built == null ? buildOldCommit() : Path.of(built));
+        int exitCode = trial(built == null ? Release.last().folder() : Path.of(built));
 
         List<String> lines = out.toString().lines().toList();
         assertEquals(ExitCodes.DONE, exitCode, out::toString);
@@ -48,21 +45,6 @@ final class UpgradeTrialCommandTest {
                         .count(),
                 out::toString);
         assertTrue(lines.stream().anyMatch(line -> line.startsWith("longest silence of all: ")), out::toString);
-    }
-
-    private Path buildOldCommit() throws IOException, InterruptedException {
-        String kept = System.getenv().getOrDefault("TALLYSTICK_RELEASES", dir.toString());
-        Path old = Files.createDirectories(Path.of(kept, "checkout-" + OLD_COMMIT));
-        String export = "cd \"$(git rev-parse --show-toplevel)\" && git archive " + OLD_COMMIT + " | tar -x -C \"$0\"";
-        assumeTrue(run("sh", "-c", export, old.toString()), "this checkout lacks commit " + OLD_COMMIT);
-        assertTrue(run(old.resolve("scripts/tally").toString(), "--version"), "the old commit builds");
-        return old;
-    }
-
-    private static boolean run(String... command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        process.getInputStream().transferTo(System.err);
-        return process.waitFor() == 0;
     }
 
     @Test

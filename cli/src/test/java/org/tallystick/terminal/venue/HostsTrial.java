@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.tallystick.codecs.Rules;
 import org.tallystick.terminal.shell.Typed;
 import org.tallystick.testing.Polling;
 import org.tallystick.venue.ConfFile;
@@ -27,6 +28,9 @@ import org.tallystick.venue.TallyCommands;
 
 /** The steps of {@link VenueHostsTest}, in a process with namespaces of its own. Times are printed, and never asserted. */
 public final class HostsTrial {
+    /** Begins a step that gives all hosts the launcher whose path follows. */
+    static final String INSTALL = "install=";
+
     private static final String FIRST = "10.0.0.1";
     private static final String SECOND = "10.0.0.2";
     private static final String THIRD = "10.0.0.3";
@@ -61,6 +65,12 @@ public final class HostsTrial {
     }
 
     private void run(String step) throws Exception {
+        if (step.startsWith(INSTALL)) {
+            for (String host : HOSTS) {
+                machines.install(host, Path.of(step.substring(INSTALL.length())));
+            }
+            return;
+        }
         switch (step) {
             case "start" -> start();
             case "load" -> load();
@@ -68,6 +78,7 @@ public final class HostsTrial {
             case "lose-each" -> HOSTS.forEach(this::loseAndBringBack);
             case "restart-leader" -> restart(leader(), "node");
             case "restart-all" -> HOSTS.forEach(host -> restart(host, "all"));
+            case "upgrade" -> upgrade();
             case "replace" -> replace();
             case "count" -> count();
             case "move" -> move();
@@ -215,6 +226,18 @@ public final class HostsTrial {
         customers.longestWaits();
         machines.on(host, UP + " --restart " + parts).says("restarting node");
         machines.note("longest waits: " + customers.longestWaits());
+    }
+
+    /** From an installed release to the build under test, and then to its rules. */
+    private void upgrade() throws IOException {
+        for (String host : HOSTS) {
+            machines.install(host, null);
+            restart(host, "all");
+            awaitAllUp();
+        }
+        machines.on(FIRST, "tally cluster upgrade").says("version " + Rules.NEWEST.version());
+        machines.note("longest waits: " + customers.longestWaits());
+        awaitAllUp();
     }
 
     private void replace() throws IOException {

@@ -59,6 +59,15 @@ final class Machines {
         Files.writeString(file, "#!/bin/sh\n" + line + "\n").toFile().setExecutable(true);
     }
 
+    /** Makes a host run another build of {@code tally}, or with null the one under test. */
+    void install(String host, Path launcher) throws IOException {
+        Path link = Files.createDirectories(home(host).resolve("bin")).resolve("tally");
+        Files.deleteIfExists(link);
+        if (launcher != null) {
+            script(link, "exec '" + launcher + "' \"$@\"");
+        }
+    }
+
     Path home(String host) {
         return folder.resolve(host);
     }
@@ -94,6 +103,7 @@ final class Machines {
                     .redirectError(err.toFile());
             builder.environment().keySet().removeIf(name -> name.startsWith("TALLY_"));
             builder.environment().putAll(variables);
+            builder.environment().put("PATH", home(host).resolve("bin") + ":" + variables.get("PATH"));
             return new Typed(builder.start().onExit().join().exitValue(), Files.readString(out), Files.readString(err));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.base.JvmFlags;
+import org.tallystick.testing.Release;
 
 /** Runs the commands of docs/operating/hosts.md in network namespaces. {@link HostsTrial} has the steps. */
 @Tag("process")
@@ -56,6 +57,12 @@ final class VenueHostsTest {
     @Tag("campaign")
     void shouldMoveToThreeHostsAndTakeOverFromUnevenCopies() throws IOException {
         run("move", "take-over");
+    }
+
+    @Test
+    @Tag("campaign")
+    void shouldUpgradeTheLastReleaseHostByHostUnderLoad() throws IOException, InterruptedException {
+        run(HostsTrial.INSTALL + Release.last().launcher(), "start", "load", "upgrade", "count");
     }
 
     private void run(String... steps) throws IOException {

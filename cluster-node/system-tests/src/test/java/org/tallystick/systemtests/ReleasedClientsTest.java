@@ -69,7 +69,7 @@ final class ReleasedClientsTest {
 
     @Test
     void shouldServeTheClientsOfTheOldestSupportedRelease() throws Exception {
-        start(ReleasedProgram.classPath("31c79363"));
+        start(ReleasedProgram.classPath());
         limit("ORDER_QUANTITY", "50");
         client.send("SELL 60 10000 0").expect("LIMIT_EXCEEDED");
         client.send("SELL 40 10000 0").expect("INSUFFICIENT_FUNDS");

@@ -34,10 +34,10 @@ final class ReleasedProgram implements AutoCloseable {
     }
 
     /** The class path of a release's client. */
-    static String classPath(String commit) throws IOException, InterruptedException {
+    static String classPath() throws IOException, InterruptedException {
         Stream<String> aeron = Stream.of(TestJvm.CLASS_PATH.split(File.pathSeparator))
                 .filter(jar -> jar.matches(".*(aeron-\\w+|agrona)-[\\d.]+jar"));
-        return Stream.concat(Release.of(commit).clientJars().stream(), aeron)
+        return Stream.concat(Release.last().clientJars().stream(), aeron)
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
