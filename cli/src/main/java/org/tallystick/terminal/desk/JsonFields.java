@@ -1,9 +1,11 @@
 package org.tallystick.terminal.desk;
 
 import java.math.BigDecimal;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.tallystick.client.protection.NextPhase;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.terminal.console.Json;
@@ -18,6 +20,11 @@ public final class JsonFields {
     public JsonFields put(String name, Object value) {
         fields.put(name, value);
         return this;
+    }
+
+    /** Puts an array that has the JSON of each item. */
+    public <T> JsonFields each(String name, Collection<T> items, Function<T, ?> json) {
+        return put(name, items.stream().map(json).toList());
     }
 
     Set<String> names() {

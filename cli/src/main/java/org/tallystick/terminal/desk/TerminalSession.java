@@ -6,8 +6,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -179,9 +177,9 @@ public final class TerminalSession implements AutoCloseable {
         return ListReader.blocking(session, this::ask);
     }
 
-    private void check(CompletableFuture<?> list) {
+    private <T> T check(CompletableFuture<T> list) {
         try {
-            ListReader.resultOf(list);
+            return ListReader.resultOf(list);
         } catch (ListReader.PageException e) {
             bounds.check(e.outcome(), "CommandRejected", "The exchange did not return the list.");
             throw e;
@@ -214,7 +212,7 @@ public final class TerminalSession implements AutoCloseable {
             Listing listing, Supplier<D> entry, Predicate<D> isWanted, int most) {
         List<D> entries = new ArrayList<>();
         check(lists().pages(
-                        listing,
+                        own -> listing,
                         page -> page.all(entry).stream()
                                 .filter(isWanted)
                                 .limit(most - entries.size())
@@ -225,21 +223,7 @@ public final class TerminalSession implements AutoCloseable {
 
     /** Walks through lists of money.  */
     public ListedLedger ledger(Function<ExchangeCommands, LedgerListing> lists) {
-        AtomicLong pages = new AtomicLong();
-        CompletableFuture<ListedLedger> ledger = lists.apply(session).submit(question -> {
-            pages.incrementAndGet();
-            return requests.submit(question);
-        });
-        try {
-            read(requests::work, pages::get, ledger::isDone);
-            return ledger.join();
-        } catch (CompletionException e) {
-            throw CommandFailure.unavailable(e.getCause().getMessage());
-        } finally {
-            if (!ledger.isDone()) {
-                requests.abandon();
-            }
-        }
+        return check(lists.apply(session).submit(page -> CompletableFuture.completedFuture(ask(page))));
     }
 
     /** Sends a question that changes nothing, and again if reports of its answer are lost. */

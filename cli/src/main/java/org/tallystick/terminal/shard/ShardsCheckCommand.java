@@ -51,7 +51,7 @@ final class ShardsCheckCommand extends DeskCommand {
         ShardAnswers<ShardState> answers = search.askAll(desk -> {
             NameDirectory.Participant self = desk.directory().self();
             seesAll.compareAndSet(true, self.has(NameDirectory.Role.OPERATOR) || self.has(NameDirectory.Role.AUDITOR));
-            return ShardState.read(desk.session(), desk.lists(), desk.directory()::read);
+            return ShardState.read(desk.lists(), desk.directory()::read);
         });
         SortedMap<Integer, ShardState> states = new TreeMap<>(answers.values());
         List<Difference> all = sameClusters(file);
@@ -82,9 +82,7 @@ final class ShardsCheckCommand extends DeskCommand {
             print(new JsonFields()
                     .put("shards", file.numbers())
                     .put("shardsCompared", List.copyOf(states.keySet()))
-                    .put(
-                            "differences",
-                            all.stream().map(ShardsCheckCommand::json).toList()));
+                    .each("differences", all, ShardsCheckCommand::json));
         } else {
             all.forEach(this::tell);
             print((all.isEmpty() ? "no difference" : Wording.count(all.size(), "difference")) + "; compared: "

@@ -15,6 +15,7 @@ import org.agrona.CloseHelper;
 import org.tallystick.base.Failures;
 import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ConnectionListener;
+import org.tallystick.client.ListReader;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
@@ -122,7 +123,7 @@ final class TokenLogs implements AutoCloseable {
             ListEndDecoder end =
                     client.request(client.session().listing()::requestPage).first(ListEndDecoder::new);
             TokenTable table = end != null && new Rules(end.rulesVersion()).has(Rules.Feature.TOKENS)
-                    ? TokenTable.read(client)
+                    ? client.read(TokenLogs::tokens)
                     : null;
             if (table != null
                     && new Rules(end.rulesVersion()).has(Rules.Feature.CHANGES)
@@ -136,6 +137,12 @@ final class TokenLogs implements AutoCloseable {
                     ? new Answer(null, name + OLD_RULES, RejectReason.UNSUPPORTED_RULES, 0)
                     : send(name, client, table, tokens);
         }
+    }
+
+    /** Null if the exchange rejects the list. */
+    private static CompletableFuture<TokenTable> tokens(ListReader lists) {
+        TokenTable table = new TokenTable();
+        return lists.tokens(table).handle((done, failure) -> failure == null ? table : null);
     }
 
     private Answer send(

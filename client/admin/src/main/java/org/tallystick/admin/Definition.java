@@ -43,11 +43,12 @@ public record Definition(Kind kind, String name, int id, String attributes) {
             };
         }
 
-        int nextId(NameDirectory shard) {
+        /** {@return the id of this kind among those that a shard has never used} */
+        public int nextId(NameDirectory.NextIds ids) {
             return switch (this) {
-                case PARTICIPANT -> shard.nextIds().participant();
-                case ACCOUNT -> shard.nextIds().account();
-                case ASSET, INSTRUMENT -> shard.nextIds().instrument();
+                case PARTICIPANT -> ids.participant();
+                case ACCOUNT -> ids.account();
+                case ASSET, INSTRUMENT -> ids.instrument();
             };
         }
 

@@ -1,6 +1,7 @@
 package org.tallystick.admin;
 
 import io.aeron.exceptions.AeronException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +17,17 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SystemNanoClock;
 import org.tallystick.admin.Definition.Kind;
+import org.tallystick.admin.internal.OperatorSession;
 import org.tallystick.admin.internal.ProtectionCommands;
+import org.tallystick.client.BlockingClient;
+import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.GenesisParameters;
 import org.tallystick.client.ListReader;
 import org.tallystick.client.RequestOutcome;
-import org.tallystick.client.SessionConfig;
 import org.tallystick.client.access.SessionLease;
 import org.tallystick.client.access.Shard;
 import org.tallystick.client.trading.NameDirectory;
@@ -31,6 +37,7 @@ import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.codecs.types.InstrumentKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
@@ -55,7 +62,9 @@ public final class ShardAdmin implements AutoCloseable {
     private static final long MAX_QUANTITY = 1_000_000_000;
 
     private final SortedMap<Integer, Shard> shards = new TreeMap<>();
-    private final Map<Integer, AdminSession> sessions = new TreeMap<>();
+    private final Map<Integer, OperatorSession> sessions = new TreeMap<>();
+    private final Map<Integer, NameDirectory> names = new TreeMap<>();
+    private final Map<Integer, IdleStrategy> idles = new TreeMap<>();
     private final String operator;
     private final Duration timeout;
     private final SessionLease lease;
@@ -84,6 +93,13 @@ public final class ShardAdmin implements AutoCloseable {
         this.operator = checked(operator);
         this.timeout = timeout;
         lease = all.get(0).exchange().leaseSession("admin");
+        for (Shard shard : all) {
+            sessions.put(
+                    shard.number(),
+                    new OperatorSession(shard.exchange(), operator, lease::name, timeout, SystemNanoClock.INSTANCE));
+            names.put(shard.number(), new NameDirectory());
+            idles.put(shard.number(), shard.exchange().idleStrategy());
+        }
     }
 
     /**
@@ -115,8 +131,7 @@ public final class ShardAdmin implements AutoCloseable {
         checked(name.isEmpty() ? participant : name);
         return defineOnAll(Kind.ACCOUNT, (rules, shard) -> {
             Participant owner = participant(shard, participant);
-            Definition wanted =
-                    Definition.account(owner, name, sessions.get(shard).names.maxAccounts());
+            Definition wanted = Definition.account(owner, name, names.get(shard).maxAccounts());
             return define(rules, shard, wanted, (session, id) -> session.defineAccount(id, owner.id(), name));
         });
     }
@@ -240,13 +255,13 @@ public final class ShardAdmin implements AutoCloseable {
     private ShardResults<RequestOutcome> closeOnAll(String participant, String account) {
 
         Map<Integer, OperatorCommand> closures = new TreeMap<>();
-        directories(Kind.ACCOUNT).forEach((shard, names) -> {
-            Participant owner = names.participants().get(participant);
+        directories(Kind.ACCOUNT).forEach((shard, known) -> {
+            Participant owner = known.participants().get(participant);
             if (owner != null
-                    && (account == null || names.accountsOf(owner.id()).containsKey(account))) {
+                    && (account == null || known.accountsOf(owner.id()).containsKey(account))) {
                 long accountId = account == null
                         ? OperatorCommand.ABSENT
-                        : names.accountsOf(owner.id()).get(account).id();
+                        : known.accountsOf(owner.id()).get(account).id();
                 send(
                         shard,
                         session -> session.command(OperatorCommand.of("ClosureCheck")
@@ -278,7 +293,7 @@ public final class ShardAdmin implements AutoCloseable {
      * @return the outcome, or the failure, for each shard
      */
     public ShardResults<RequestOutcome> sendToAll(ToLongFunction<ExchangeSession> command) {
-        return ask(shards.keySet(), at -> submit(at, command).thenApply(at::checked));
+        return ask(shards.keySet(), at -> sessions.get(at).request(command).thenApply(ShardAdmin::applied));
     }
 
     /**
@@ -292,7 +307,7 @@ public final class ShardAdmin implements AutoCloseable {
         if (!shards.containsKey(shard)) {
             throw new IllegalArgumentException("The exchange has no shard " + shard + ", only " + shards.keySet());
         }
-        return ask(Set.of(shard), at -> submit(at, command).thenApply(at::checked))
+        return ask(Set.of(shard), at -> sessions.get(at).request(command).thenApply(ShardAdmin::applied))
                 .orThrow();
     }
 
@@ -305,9 +320,10 @@ public final class ShardAdmin implements AutoCloseable {
         SortedMap<Integer, ShardState> states = new TreeMap<>();
         for (int shard : shards.keySet()) {
             ShardResults<ShardState> state = ask(Set.of(shard), at -> {
-                ListReader lists = ListReader.blocking(at.requests.session(), page -> await(at.requests.submit(page)));
+                ListReader lists = new ListReader(page ->
+                        CompletableFuture.completedFuture(await(sessions.get(at).ask(page))));
                 return CompletableFuture.completedFuture(
-                        ShardState.read(at.requests.session(), lists, kinds -> await(at.names.read(lists, kinds))));
+                        ShardState.read(lists, kinds -> await(names.get(at).read(lists, kinds))));
             });
             states.put(shard, empty(state).isEmpty() ? state.orThrow() : ShardState.EMPTY);
         }
@@ -326,20 +342,20 @@ public final class ShardAdmin implements AutoCloseable {
     }
 
     private ShardRules.Defined define(ShardRules rules, int shard, Definition wanted, DefinitionWriter writer) {
-        AdminSession at = sessions.get(shard);
+
         ShardRules.Defined defined = rules.define(
                 shard,
                 wanted,
-                id -> await(submit(at, session -> writer.send(session, id))),
-                () -> await(read(at, wanted.kind())));
+                id -> await(sessions.get(shard).request(session -> writer.send(session, id))),
+                () -> await(read(shard, wanted.kind())));
         if (defined.isNew()) {
-            at.checked(defined.outcome());
+            applied(defined.outcome());
         }
         return defined;
     }
 
     private Participant participant(int shard, String name) {
-        return Optional.ofNullable(sessions.get(shard).names.participants().get(name))
+        return Optional.ofNullable(names.get(shard).participants().get(name))
                 .orElseThrow(() ->
                         new ShardException(RejectReason.UNKNOWN_PARTICIPANT.name(), "there is no participant " + name));
     }
@@ -350,12 +366,24 @@ public final class ShardAdmin implements AutoCloseable {
 
     private ShardResults<NameDirectory> read(Kind kind) {
         ShardResults<NameDirectory> known = ask(shards.keySet(), at -> read(at, kind));
-        empty(known).forEach(shard -> AdminSession.sendGenesis(shards.get(shard), operator, timeout));
+        empty(known).stream().map(shards::get).forEach(this::sendGenesis);
         return empty(known).isEmpty() ? known : ask(shards.keySet(), at -> read(at, kind));
     }
 
-    private static CompletableFuture<NameDirectory> read(AdminSession at, Kind kind) {
-        return at.names.read(ListReader.of(at.requests), kind.lists());
+    private CompletableFuture<NameDirectory> read(int shard, Kind kind) {
+        return names.get(shard).read(sessions.get(shard).lists(), kind.lists());
+    }
+
+    /** A rejection needs no check: the next session then fails with NO_GENESIS. */
+    private void sendGenesis(Shard shard) {
+        try (BlockingClient<ShardException> client = new BlockingClient<>(
+                shard.exchange().open(operator, new ConnectionListener() {}),
+                idles.get(shard.number())::idle,
+                timeout,
+                why -> new ShardException(ShardException.UNAVAILABLE, shard + ": " + why))) {
+            client.sendGenesis(
+                    GenesisParameters.of(new SecureRandom().nextLong(1, Long.MAX_VALUE), ClockMode.LOG, operator));
+        }
     }
 
     private static List<Integer> empty(ShardResults<?> results) {
@@ -364,43 +392,51 @@ public final class ShardAdmin implements AutoCloseable {
                 .toList();
     }
 
-    private static CompletableFuture<RequestOutcome> submit(AdminSession at, ToLongFunction<ExchangeSession> command) {
-        return at.requests.submit(() -> command.applyAsLong(at.requests.session()));
+    private static RequestOutcome applied(RequestOutcome outcome) {
+        if (outcome.reason() != RejectReason.NONE) {
+            throw new ShardException(
+                    outcome.reason().name(),
+                    "rejected with " + outcome.reason()
+                            + (outcome.badField() == null ? "" : " in " + outcome.badField()));
+        }
+        return outcome;
     }
 
-    private <T> ShardResults<T> ask(Set<Integer> numbers, Function<AdminSession, CompletableFuture<T>> question) {
+    private <T> ShardResults<T> ask(Set<Integer> numbers, Function<Integer, CompletableFuture<T>> question) {
         // A session would resend an unanswered command whenever its shard returns.
         if (System.nanoTime() - polledNs > REUSE_NS
-                || !sessions.values().stream().allMatch(AdminSession::isIdle)) {
-            disconnect();
+                || sessions.values().stream().anyMatch(each -> each.isOpen() && !each.isIdle())) {
+            sessions.values().forEach(OperatorSession::close);
         }
-        SessionConfig config = SessionConfig.of(operator, lease.name());
+
         Map<Integer, CompletableFuture<T>> answers = new TreeMap<>();
-        numbers.forEach(shard -> answers.put(
-                shard,
-                CompletableFuture.completedFuture(shards.get(shard))
-                        .thenApply(it -> sessions.computeIfAbsent(shard, any -> new AdminSession(it, config, timeout)))
-                        .thenCompose(question)));
+        for (int shard : numbers) {
+            sessions.get(shard).open();
+            answers.put(shard, CompletableFuture.completedFuture(shard).thenCompose(question));
+        }
         ShardResults<T> results = new ShardResults<>();
         answers.forEach((shard, answer) -> collect(results, shard, () -> await(answer)));
         return results;
     }
 
-    private <T> void collect(ShardResults<T> results, int shard, Supplier<T> answer) {
+    private static <T> void collect(ShardResults<T> results, int shard, Supplier<T> answer) {
         try {
             results.done().put(shard, answer.get());
         } catch (ShardException | IllegalStateException | AeronException e) {
-            RuntimeException cause = e instanceof ListReader.PageException page
-                    ? sessions.get(shard).failure(page.outcome())
-                    : e;
-            String code = cause instanceof ShardException known ? known.code() : ShardException.UNAVAILABLE;
-            results.failures().put(shard, new ShardException(code, "shard " + shard + ": " + cause.getMessage()));
+            String code = e instanceof ListReader.PageException page
+                    ? page.outcome().reason().name()
+                    : e instanceof ShardException known ? known.code() : ShardException.UNAVAILABLE;
+            results.failures().put(shard, new ShardException(code, "shard " + shard + ": " + e.getMessage()));
         }
     }
 
     private <T> T await(CompletableFuture<T> answer) {
         while (!answer.isDone()) {
-            sessions.values().forEach(AdminSession::poll);
+            sessions.forEach((shard, session) -> {
+                if (session.isOpen()) {
+                    idles.get(shard).idle(session.poll());
+                }
+            });
             polledNs = System.nanoTime();
         }
         return ListReader.resultOf(answer);
@@ -414,14 +450,9 @@ public final class ShardAdmin implements AutoCloseable {
         return name;
     }
 
-    private void disconnect() {
-        sessions.values().forEach(AdminSession::close);
-        sessions.clear();
-    }
-
     @Override
     public void close() {
-        disconnect();
+        sessions.values().forEach(OperatorSession::close);
         lease.close();
     }
 }

@@ -1,14 +1,13 @@
 package org.tallystick.admin;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.ListReader;
 import org.tallystick.client.RequestOutcome;
-import org.tallystick.client.order.Listing;
-import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.types.ListKind;
 
 /**
@@ -31,21 +30,14 @@ public interface ShardChannel {
      * @throws ShardException if the shard rejects the list
      */
     default <D extends MessageDecoderFlyweight> List<D> list(ListKind kind, int instrumentId, Supplier<D> entry) {
-        List<D> entries = new ArrayList<>();
-        Listing[] listing = {null};
-        do {
-            RequestOutcome page = request(session -> {
-                listing[0] = listing[0] == null ? session.listing().begin(kind).instrument(instrumentId) : listing[0];
-                return listing[0].requestPage();
-            });
+        ListReader lists = new ListReader(writer -> {
+            RequestOutcome page = request(writer::applyAsLong);
             if (page.status() == RequestOutcome.Status.REFUSED) {
                 throw new ShardException(page.reason().name(), "The list " + kind + " was rejected: " + page.reason());
             }
-            if (!page.hasLostReports()) {
-                entries.addAll(page.all(entry));
-                listing[0].advance(page.first(ListEndDecoder::new));
-            }
-        } while (!listing[0].isComplete());
-        return entries;
+            return CompletableFuture.completedFuture(page);
+        });
+        return ListReader.resultOf(
+                lists.all(session -> session.listing().begin(kind).instrument(instrumentId), entry));
     }
 }

@@ -242,7 +242,7 @@ public final class ShardRules {
         BitSet taken = taken(wanted.kind(), shards.values());
         if (wanted.kind() != Kind.ASSET || wanted.id() == 0) {
             shards.values()
-                    .forEach(each -> taken.set(0, Math.max(0, wanted.kind().nextId(each))));
+                    .forEach(each -> taken.set(0, Math.max(0, wanted.kind().nextId(each.nextIds()))));
         }
         boolean isSparse = shards.get(shard).rules().has(Rules.Feature.CHANGES);
         if (wanted.kind() == Kind.INSTRUMENT) {

@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.ListReader;
 import org.tallystick.client.access.KeyTable;
 import org.tallystick.client.access.TokenTable;
@@ -43,12 +42,10 @@ public final class ShardState {
     /**
      * Reads a shard's state, as far as the session may see, and blocks until done.
      *
-     * @param session   a session at the shard
-     * @param lists     a blocking reader on that session
+     * @param lists     a blocking reader at the shard
      * @param directory reads the given lists of names, and returns the filled directory
      */
-    public static ShardState read(
-            ExchangeSession session, ListReader lists, Function<ListKind[], NameDirectory> directory) {
+    public static ShardState read(ListReader lists, Function<ListKind[], NameDirectory> directory) {
         NameDirectory names = directory.apply(
                 new ListKind[] {ListKind.ACCOUNTS, ListKind.PARTICIPANTS, ListKind.INSTRUMENTS, ListKind.ASSETS});
         ShardState state = new ShardState(names, names.rules().version());
@@ -60,16 +57,16 @@ public final class ShardState {
         if (names.rules().has(Rules.Feature.TOKENS)) {
             TokenTable table = new TokenTable();
             // The request is rejected if the key may not see API tokens. None are compared then.
-            lists.repeat(() -> table.requestPage(session), table::onPage)
-                    .thenRun(() -> table.all().forEach(token -> state.tokens.put(token.id(), token)));
+            lists.tokens(table).thenRun(() -> table.all().forEach(token -> state.tokens.put(token.id(), token)));
         }
         if (names.rules().has(Rules.Feature.CONTROLS)) {
-            ListReader.resultOf(lists.all(ListKind.BLOCKS, ListedBlockDecoder::new))
-                    .forEach(each -> state.add(Block.of(each)));
+            ListReader.resultOf(lists.pages(
+                    ListKind.BLOCKS,
+                    page -> page.all(ListedBlockDecoder::new).forEach(each -> state.add(Block.of(each)))));
         }
         if (names.rules().has(Rules.Feature.CHANGES)) {
-            for (ListedFreezeDecoder each :
-                    ListReader.resultOf(lists.all(ListKind.FREEZES, ListedFreezeDecoder::new))) {
+            for (ListedFreezeDecoder each : ListReader.resultOf(
+                    lists.all(session -> session.listing().begin(ListKind.FREEZES), ListedFreezeDecoder::new))) {
                 String firm = names.participantName(each.participantId());
                 NameDirectory.Account account = names.account(each.accountId());
                 state.freezes.put(account == null ? List.of(firm) : List.of(firm, account.label()), "frozen");

@@ -11,7 +11,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.client.order.Listing;
-import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.types.RejectReason;
 
 /**
@@ -119,7 +118,10 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
      *           not sent again
      */
     public RequestOutcome request(LongSupplier writer) throws E {
-        CompletableFuture<RequestOutcome> outcome = requests.submit(writer);
+        return finish(requests.submit(writer));
+    }
+
+    private <T> T finish(CompletableFuture<T> outcome) throws E {
         try {
             await("a request is answered", () -> {
                 if (!session().isEnded()) {
@@ -130,7 +132,7 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
         } finally {
             requests.abandon();
         }
-        return RequestClient.outcomeOf(outcome);
+        return ListReader.resultOf(outcome);
     }
 
     /**
@@ -144,21 +146,23 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
      * @throws E if the exchange rejects the list, or a page times out
      */
     public <D extends MessageDecoderFlyweight> List<D> list(Listing listing, Supplier<D> entry) throws E {
-        List<D> entries = new ArrayList<>();
-        while (!listing.isComplete()) {
-            RequestOutcome page = request(listing::requestPage);
-            if (page.status() == RequestOutcome.Status.REFUSED) {
-                boolean isUnknown =
-                        page.reason() == RejectReason.UNSUPPORTED_RULES || page.reason() == RejectReason.BAD_ENUM;
-                throw failure.apply("the exchange rejected the list (" + page.reason() + ")"
-                        + (isUnknown ? ": its rules are too old for it; run 'tally cluster upgrade'" : ""));
-            }
-            ListEndDecoder end = page.first(ListEndDecoder::new);
-            if (end != null && !page.hasLostReports() && listing.advance(end)) {
-                entries.addAll(page.all(entry));
-            }
+        return read(lists -> lists.all(session -> listing, entry));
+    }
+
+    /**
+     * Reads lists on the current {@link #session}, and blocks until their last page has arrived.
+     *
+     * @param reading begins the reading, as in {@code lists -> lists.keys(table)}
+     * @param <T>     the type of the result
+     * @return the reading's result
+     * @throws E if the exchange rejects a list, or a page times out
+     */
+    public <T> T read(Function<ListReader, CompletableFuture<T>> reading) throws E {
+        try {
+            return finish(reading.apply(ListReader.of(requests)));
+        } catch (ListReader.PageException e) {
+            throw failure.apply(e.getMessage());
         }
-        return entries;
     }
 
     /**

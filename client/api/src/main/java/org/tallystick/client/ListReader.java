@@ -10,8 +10,10 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.client.access.KeyTable;
+import org.tallystick.client.access.TokenTable;
 import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.entry.AdminReportDecoder;
 import org.tallystick.codecs.entry.KeyReportDecoder;
@@ -21,12 +23,12 @@ import org.tallystick.codecs.types.RejectReason;
 
 /**
  * Reads the paged lists of an exchange, such as instruments or limits. The caller supplies the decoder of the entries.
- * A reader starts no thread: use the reader on the thread that polls the session. A page whose reports were lost is
- * requested again. If a page is rejected or gets no response, the future fails with a {@link PageException}.
+ * A reader starts no thread: its futures complete where those of its requests do. A page whose reports were lost is
+ * requested again. If a page is rejected or gets no response, the future fails with a {@link PageException}, so a list
+ * is never short.
  */
 public final class ListReader {
-    private final ExchangeSession session;
-    private final Function<LongSupplier, CompletableFuture<RequestOutcome>> requests;
+    private final Function<ToLongFunction<ExchangeCommands>, CompletableFuture<RequestOutcome>> requests;
 
     /** Signals that the request for a page of a list was rejected, or got no response. */
     public static final class PageException extends IllegalStateException {
@@ -38,8 +40,20 @@ public final class ListReader {
             super(
                     outcome.reason() == RejectReason.NONE
                             ? "the exchange does not answer"
-                            : "the exchange rejected a list request: " + outcome.reason());
+                            : "the exchange rejected the list (" + outcome.reason() + ")"
+                                    + (isUnknown(outcome.reason())
+                                            ? ": its rules are too old for it; run 'tally cluster upgrade'"
+                                            : ""));
             this.outcome = outcome;
+        }
+
+        private static boolean isUnknown(RejectReason reason) {
+            return reason == RejectReason.UNSUPPORTED_RULES || reason == RejectReason.BAD_ENUM;
+        }
+
+        /** {@return whether the exchange's rules do not have the list} */
+        public boolean needsNewerRules() {
+            return isUnknown(outcome.reason());
         }
 
         /** {@return the outcome of the page's request} */
@@ -48,8 +62,12 @@ public final class ListReader {
         }
     }
 
-    private ListReader(ExchangeSession session, Function<LongSupplier, CompletableFuture<RequestOutcome>> requests) {
-        this.session = session;
+    /**
+     * Creates a reader for a session that only the writers of requests may touch, such as one on another thread.
+     *
+     * @param requests calls a writer with the session, and returns the outcome of the writer's message
+     */
+    public ListReader(Function<ToLongFunction<ExchangeCommands>, CompletableFuture<RequestOutcome>> requests) {
         this.requests = requests;
     }
 
@@ -59,7 +77,18 @@ public final class ListReader {
      * @param client sends the requests
      */
     public static ListReader of(RequestClient client) {
-        return new ListReader(client.session(), client::submit);
+        return of(client.session(), client::submit);
+    }
+
+    /**
+     * {@return a non-blocking reader}
+     *
+     * @param session  the session that requests the pages
+     * @param requests sends a request on that session, like {@link RequestClient#submit(LongSupplier)}
+     */
+    public static ListReader of(
+            ExchangeCommands session, Function<LongSupplier, CompletableFuture<RequestOutcome>> requests) {
+        return new ListReader(writer -> requests.apply(() -> writer.applyAsLong(session)));
     }
 
     /**
@@ -70,7 +99,7 @@ public final class ListReader {
      * @param requests sends a request on that session, and waits for the outcome
      */
     public static ListReader blocking(ExchangeSession session, Function<LongSupplier, RequestOutcome> requests) {
-        return new ListReader(session, request -> CompletableFuture.completedFuture(requests.apply(request)));
+        return of(session, request -> CompletableFuture.completedFuture(requests.apply(request)));
     }
 
     /**
@@ -91,14 +120,16 @@ public final class ListReader {
     /**
      * Reads all entries of a list.
      *
-     * @param kind  the list, such as {@code LIMITS}
+     * @param first begins the listing, with any filters
      * @param entry creates a decoder for one entry, such as {@code ListedLimitDecoder::new}
      * @param <D>   the type of the decoder
      * @return one decoder for each entry, once the last page has arrived
      */
-    public <D extends MessageDecoderFlyweight> CompletableFuture<List<D>> all(ListKind kind, Supplier<D> entry) {
+    public <D extends MessageDecoderFlyweight> CompletableFuture<List<D>> all(
+            Function<ExchangeCommands, Listing> first, Supplier<D> entry) {
         List<D> entries = new ArrayList<>();
-        return pages(kind, page -> entries.addAll(page.all(entry))).thenApply(done -> entries);
+        return pages(first, page -> entries.addAll(page.all(entry)), () -> false)
+                .thenApply(done -> entries);
     }
 
     /**
@@ -109,22 +140,31 @@ public final class ListReader {
      * @return a future that completes after the last page
      */
     public CompletableFuture<Void> pages(ListKind kind, Consumer<RequestOutcome> onPage) {
-        return pages(session.listing().begin(kind), onPage, () -> false);
+        return pages(session -> session.listing().begin(kind), onPage, () -> false);
     }
 
     /**
      * Reads a list page by page, until the list ends or the caller has enough.
      *
-     * @param listing   a listing at the first page, with any filters set
+     * @param first     begins the listing, with any filters
      * @param onPage    receives each page once
      * @param hasEnough tested after each page; true ends the reading
      * @return a future that completes after the last page read
      */
-    public CompletableFuture<Void> pages(Listing listing, Consumer<RequestOutcome> onPage, BooleanSupplier hasEnough) {
-        return repeat(listing::requestPage, page -> {
-            listing.advance(page.first(ListEndDecoder::new));
+    public CompletableFuture<Void> pages(
+            Function<ExchangeCommands, Listing> first, Consumer<RequestOutcome> onPage, BooleanSupplier hasEnough) {
+        Listing[] listing = {null};
+        ToLongFunction<ExchangeCommands> request = session -> {
+            listing[0] = listing[0] == null ? first.apply(session) : listing[0];
+            return listing[0].requestPage();
+        };
+        return repeat(request, page -> {
+            ListEndDecoder end = page.first(ListEndDecoder::new);
+            if (end == null || !listing[0].advance(end)) {
+                return false;
+            }
             onPage.accept(page);
-            return listing.isComplete() || hasEnough.getAsBoolean();
+            return listing[0].isComplete() || hasEnough.getAsBoolean();
         });
     }
 
@@ -136,7 +176,7 @@ public final class ListReader {
      */
     public CompletableFuture<Void> keys(KeyTable table) {
         int[] next = {1};
-        return repeat(() -> session.listKeys(next[0]), page -> {
+        return repeat(session -> session.listKeys(next[0]), page -> {
             page.all(KeyReportDecoder::new).forEach(table::onKeyReport);
             next[0] = page.first(AdminReportDecoder::new).entityId();
             return next[0] == AdminReportDecoder.entityIdNullValue();
@@ -144,27 +184,36 @@ public final class ListReader {
     }
 
     /**
-     * Reads a list whose cursor the caller keeps, by repeating a request until the last page has arrived.
+     * Reads the registrations and revocations of API tokens that a table lacks.
      *
-     * @param request sends the request for the page at the cursor, and returns the message's sequence number
-     * @param isLast  receives each page once, advances the cursor, and returns true for the last page
-     * @return a future that completes after the last page
+     * @param table receives the API tokens that the session may see
+     * @return a future that completes after the last change
      */
-    public CompletableFuture<Void> repeat(LongSupplier request, Predicate<RequestOutcome> isLast) {
+    public CompletableFuture<Void> tokens(TokenTable table) {
+        return repeat(table::requestPage, table::onPage);
+    }
+
+    private CompletableFuture<Void> repeat(ToLongFunction<ExchangeCommands> request, Predicate<RequestOutcome> isLast) {
         CompletableFuture<Void> result = new CompletableFuture<>();
         repeat(request, isLast, result);
         return result;
     }
 
     /** Composed futures would need a stack as deep as the list has pages. */
-    private void repeat(LongSupplier request, Predicate<RequestOutcome> isLast, CompletableFuture<Void> result) {
+    private void repeat(
+            ToLongFunction<ExchangeCommands> request,
+            Predicate<RequestOutcome> isLast,
+            CompletableFuture<Void> result) {
         while (!result.isDone()) {
             CompletableFuture<?> step = requests.apply(request)
                     .thenApply(page -> !page.hasLostReports() && isLast.test(applied(page)))
                     .handle((isDone, failure) ->
                             failure == null ? isDone && result.complete(null) : result.completeExceptionally(failure));
             if (!step.isDone()) {
-                step.thenRun(() -> repeat(request, isLast, result));
+                step.thenRun(() -> repeat(request, isLast, result)).exceptionally(failure -> {
+                    result.completeExceptionally(failure);
+                    return null;
+                });
                 return;
             }
         }

@@ -168,10 +168,15 @@ final class OwnFoldersTest {
 
         Polling.await(() -> asOperator(client -> {
             client.send(() -> client.connection().sendRulesUpgrade(Rules.NEWEST.version()));
-            return TokenTable.read(client) != null;
+            return client.read(lists -> lists.tokens(new TokenTable()).handle((done, failure) -> failure == null));
         }));
-        Polling.await(() ->
-                asOperator(TokenTable::read).all().size() == 3 && tokens("old").isMoved(TokenStore.idOf(late)));
+        Polling.await(() -> asOperator(client -> {
+                            TokenTable table = new TokenTable();
+                            client.read(lists -> lists.tokens(table));
+                            return table.all().size();
+                        })
+                        == 3
+                && tokens("old").isMoved(TokenStore.idOf(late)));
         WebClient empty = at(start("empty"));
         empty.bearing(kept).get(OPEN).ok();
         assertTrue(tokens("old").revoke(TokenStore.idOf(late)));

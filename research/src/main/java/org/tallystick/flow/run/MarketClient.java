@@ -2,6 +2,7 @@ package org.tallystick.flow.run;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.function.Function;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.base.WakingIdle;
 import org.tallystick.client.BlockingClient;
@@ -21,7 +22,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.node.local.LocalCluster;
 
 /** A connection of one participant, which waits for the exchange as long as elections and restarts may take. */
-public final class MarketClient extends BlockingClient<IOException> implements ConnectionListener {
+public final class MarketClient extends BlockingClient<IOException> {
     /** Account of all orders in a market that {@link #open} has opened; anonymous, so it may trade with itself. */
     public static final int ACCOUNT = 1;
 
@@ -68,51 +69,51 @@ public final class MarketClient extends BlockingClient<IOException> implements C
 
     /** Connects to an exchange, whose access is closed with this client. */
     public MarketClient(ExchangeAccess access) {
-        this(access, PARTICIPANT, access::close, new Failovers());
+        this(
+                own -> access.connect(PARTICIPANT, own),
+                access.idleStrategy(),
+                access.patience,
+                access::close,
+                new Failovers());
     }
 
     /** Connects a participant to an exchange, whose access stays open. */
     MarketClient(ExchangeAccess access, String participant) {
-        this(access, participant, () -> {}, new Failovers());
+        this(
+                own -> access.connect(participant, own),
+                access.idleStrategy(),
+                access.patience,
+                () -> {},
+                new Failovers());
     }
 
     /** Connects over a media driver that another one has opened. */
     public MarketClient(ConnectionConfig config) {
-        this(config, new Failovers());
+        this(own -> ExchangeConnection.connect(config, own), config.idle(), TIMEOUT, () -> {}, new Failovers());
     }
 
     /** Connects a participant to any exchange. */
     public static MarketClient of(ExchangeEndpoint exchange, String participant) {
-        Failovers failovers = new Failovers();
-        return new MarketClient(exchange.connect(participant, failovers), exchange.idleStrategy(), failovers);
+        return new MarketClient(
+                own -> exchange.connect(participant, own), exchange.idleStrategy(), TIMEOUT, () -> {}, new Failovers());
     }
 
-    private MarketClient(ConnectionConfig config, Failovers failovers) {
-        this(ExchangeConnection.connect(config, failovers), config.idle(), failovers);
-    }
-
-    private MarketClient(ExchangeConnection connection, IdleStrategy idle, Failovers failovers) {
-        super(connection, idle::idle, TIMEOUT, IOException::new);
+    private MarketClient(
+            Function<ConnectionListener, ExchangeConnection> connect,
+            IdleStrategy idle,
+            Duration timeout,
+            Runnable afterClose,
+            Failovers failovers) {
+        super(connect(connect, failovers, afterClose), idle::idle, timeout, IOException::new);
         this.pacingIdle = idle;
-        this.afterClose = () -> {};
-        this.failovers = failovers;
-    }
-
-    private MarketClient(ExchangeAccess access, String participant, Runnable afterClose, Failovers failovers) {
-        super(
-                connect(access, participant, afterClose, failovers),
-                access.idleStrategy()::idle,
-                access.patience,
-                IOException::new);
-        this.pacingIdle = access.idleStrategy();
         this.afterClose = afterClose;
         this.failovers = failovers;
     }
 
     private static ExchangeConnection connect(
-            ExchangeAccess access, String participant, Runnable afterFailure, Failovers failovers) {
+            Function<ConnectionListener, ExchangeConnection> connect, Failovers failovers, Runnable afterFailure) {
         try {
-            return access.connect(participant, failovers);
+            return connect.apply(failovers);
         } catch (RuntimeException e) {
             afterFailure.run();
             throw e;
@@ -223,16 +224,6 @@ public final class MarketClient extends BlockingClient<IOException> implements C
 
     public boolean isOpen() {
         return connection().isOpen();
-    }
-
-    @Override
-    public void onNewLeader(int memberId) {
-        failovers.onNewLeader(memberId);
-    }
-
-    @Override
-    public void onReconnected(long connectionId) {
-        failovers.onReconnected(connectionId);
     }
 
     @Override

@@ -80,7 +80,7 @@ final class LostNames {
 
     /** Throws unless the restored shard now has these assets exactly as the other has them. */
     void requireAssets(IntStream ids) {
-        ShardView now = sessions.await(sessions.get(own.shard()).readAll());
+        ShardView now = sessions.read(own.shard());
         ids.filter(id -> !asset(id).equals(now.asset(id))).findFirst().ifPresent(id -> {
             throw new IllegalStateException("Shard " + own.shard() + " does not have the asset "
                     + asset(id).symbol() + " as shard " + other.shard() + " has it. See 'tally shards check'.");

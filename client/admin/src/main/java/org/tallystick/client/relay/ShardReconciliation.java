@@ -166,7 +166,7 @@ public final class ShardReconciliation implements AutoCloseable {
      */
     public TransferDifference writeOff(int shard, long id) {
         sessions.connect(timeout, clock);
-        ShardView view = read(shard);
+        ShardView view = sessions.read(shard);
         Optional<TransferDifference> difference =
                 view.differences().stream().filter(each -> each.id() == id).findFirst();
         sessions.apply(shard, difference.stream().map(each -> resolution(view, each, true)));
@@ -238,8 +238,8 @@ public final class ShardReconciliation implements AutoCloseable {
     }
 
     static void register(ShardSessions sessions, int shard, int otherShard) {
-        ShardView own = sessions.await(sessions.get(shard).readAll());
-        ShardView other = sessions.await(sessions.get(otherShard).readAll());
+        ShardView own = sessions.read(shard);
+        ShardView other = sessions.read(otherShard);
         if (!own.links().containsKey(otherShard)) {
             sessions.apply(shard, Stream.of(TransferRoute.link(other)));
         }
@@ -248,8 +248,7 @@ public final class ShardReconciliation implements AutoCloseable {
                 sessions.apply(shard, Stream.of(TransferRoute.registration(own, other)));
             } catch (IllegalStateException e) {
                 // Somebody else may have been first.
-                if (!TransferRoute.isRegistered(
-                        sessions.await(sessions.get(shard).readAll()), other)) {
+                if (!TransferRoute.isRegistered(sessions.read(shard), other)) {
                     throw e;
                 }
             }
@@ -351,14 +350,14 @@ public final class ShardReconciliation implements AutoCloseable {
 
     /** Credits come first, since they may pay for debts. */
     private void collect(ShardView view) {
-        List<TransferDifference> open = read(view.shard()).differences();
+        List<TransferDifference> open = sessions.read(view.shard()).differences();
         sessions.apply(
                 view.shard(),
                 open.stream()
                         .filter(each -> each.accountId() > 0)
                         .sorted(Comparator.comparingInt(each -> each.excess().signum()))
                         .map(each -> resolution(view, each, false)));
-        Set<Long> left = read(view.shard()).differences().stream()
+        Set<Long> left = sessions.read(view.shard()).differences().stream()
                 .map(TransferDifference::id)
                 .collect(Collectors.toSet());
         view.differences().stream()
@@ -413,14 +412,10 @@ public final class ShardReconciliation implements AutoCloseable {
     }
 
     private Set<String> debtorsOf(int shard) {
-        return read(shard).differences().stream()
+        return sessions.read(shard).differences().stream()
                 .filter(each -> each.accountId() > 0 && each.excess().signum() > 0)
                 .map(TransferDifference::owner)
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private ShardView read(int shard) {
-        return sessions.await(sessions.get(shard).readAll());
     }
 
     @Override

@@ -88,12 +88,12 @@ final class ShardSessions implements AutoCloseable {
         }
     }
 
+    ShardView read(int shard) {
+        return await(get(shard).readAll());
+    }
+
     TransferPair readPair(int from, int to) {
-        return new TransferPair(
-                await(get(from).readAll()),
-                await(get(to).readAll()),
-                await(get(from).readAll()),
-                to);
+        return new TransferPair(read(from), read(to), read(from), to);
     }
 
     /** Applies commands in order. One that somebody else has applied counts as done; any other rejection throws. */

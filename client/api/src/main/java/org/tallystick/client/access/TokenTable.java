@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.agrona.DirectBuffer;
 import org.tallystick.base.Sha256;
-import org.tallystick.client.BlockingClient;
 import org.tallystick.client.EventHandler;
+import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.codecs.InternalApi;
@@ -120,45 +120,23 @@ public final class TokenTable implements EventHandler {
     }
 
     /**
-     * Reads the tokens that a session may see, and blocks until the last page has arrived.
-     *
-     * @param client the client whose current session asks
-     * @param <E>    the exception that a failed wait throws
-     * @return a new table; null if the exchange rejects the request, as under rules without API tokens
-     * @throws E if a page times out
-     */
-    public static <E extends Exception> TokenTable read(BlockingClient<E> client) throws E {
-        TokenTable table = new TokenTable();
-        RequestOutcome page;
-        do {
-            page = client.request(() -> table.requestPage(client.session()));
-            if (page.status() == RequestOutcome.Status.REFUSED) {
-                return null;
-            }
-        } while (!table.onPage(page));
-        return table;
-    }
-
-    /**
      * Requests the next page of registrations and revocations, for {@link #onPage}.
      *
      * @param session the session that asks
      * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
-    public long requestPage(ExchangeSession session) {
+    public long requestPage(ExchangeCommands session) {
         return session.listTokens(nextChange);
     }
 
     /**
      * Adds the tokens in a response to {@link #requestPage}.
      *
-     * @param page the response; ignored if not applied, or if reports were lost
+     * @param page a response that was applied, and has all its reports
      * @return whether the table has all changes now
      */
     public boolean onPage(RequestOutcome page) {
-        if (page.status() != RequestOutcome.Status.APPLIED || page.hasLostReports()) {
-            return false;
-        }
+
         List<TokenReportDecoder> reports = page.all(TokenReportDecoder::new);
         for (TokenReportDecoder token : reports) {
             put(new Entry(

@@ -1,8 +1,6 @@
 package org.tallystick.client.clearing;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -12,12 +10,10 @@ import java.util.stream.Stream;
 import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ExchangeCommands;
+import org.tallystick.client.ListReader;
 import org.tallystick.client.RequestClient;
 import org.tallystick.client.RequestOutcome;
-import org.tallystick.client.order.Listing;
-import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.types.ListKind;
-import org.tallystick.codecs.types.RejectReason;
 
 /**
  * Reads a {@link ListedLedger} from the exchange's lists, page by page. Create a listing, then call {@link #read} or
@@ -27,19 +23,16 @@ import org.tallystick.codecs.types.RejectReason;
 public final class LedgerListing {
     private static final List<ListKind> DEFINITIONS = List.of(ListKind.CLEARING, ListKind.INSTRUMENTS, ListKind.ASSETS);
 
-    private final Listing listing;
+    private final ExchangeCommands session;
     private final int accountId;
-    private final Deque<ListKind> lists = new ArrayDeque<>();
+    private final List<ListKind> kinds;
     private final List<RequestOutcome> pages = new ArrayList<>();
     private boolean isSupported = true;
-    private String failure;
 
     private LedgerListing(ExchangeCommands session, int accountId, ListKind... first) {
-        this.listing = session.listing();
+        this.session = session;
         this.accountId = accountId;
-        lists.addAll(List.of(first));
-        lists.addAll(DEFINITIONS);
-        beginList();
+        kinds = Stream.concat(Stream.of(first), DEFINITIONS.stream()).toList();
     }
 
     /**
@@ -79,13 +72,7 @@ public final class LedgerListing {
      * @throws E if the exchange rejects a list, or a page times out
      */
     public <E extends Exception> ListedLedger read(BlockingClient<E> client) throws E {
-        while (!lists.isEmpty()) {
-            onPage(client.request(listing::requestPage));
-        }
-        if (failure != null) {
-            throw client.failure(failure);
-        }
-        return new ListedLedger(this);
+        return client.read(this::readFrom);
     }
 
     /**
@@ -96,60 +83,24 @@ public final class LedgerListing {
      *     response
      */
     public CompletableFuture<ListedLedger> submit(Function<LongSupplier, CompletableFuture<RequestOutcome>> requests) {
-        CompletableFuture<ListedLedger> result = new CompletableFuture<>();
-        submitPage(requests, result);
-        return result;
+        return readFrom(ListReader.of(session, requests));
     }
 
-    /** Composed futures would complete one another recursively, as deep as there are pages. */
-    private void submitPage(
-            Function<LongSupplier, CompletableFuture<RequestOutcome>> requests,
-            CompletableFuture<ListedLedger> result) {
-        requests.apply(listing::requestPage)
-                .thenAccept(page -> {
-                    onPage(page);
-                    if (failure != null) {
-                        result.completeExceptionally(new IllegalStateException(failure));
-                    } else if (lists.isEmpty()) {
-                        result.complete(new ListedLedger(this));
-                    } else {
-                        submitPage(requests, result);
-                    }
+    private CompletableFuture<ListedLedger> readFrom(ListReader lists) {
+        CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+        for (ListKind kind : kinds) {
+            int account = DEFINITIONS.contains(kind) ? ExchangeCommands.NO_ID : accountId;
+            done = done.thenCompose(
+                    before -> lists.pages(own -> own.listing().begin(kind).account(account), pages::add, () -> false));
+        }
+        return done.exceptionallyCompose(failure -> {
+                    isSupported =
+                            !(failure.getCause() instanceof ListReader.PageException page && page.needsNewerRules());
+                    return isSupported
+                            ? CompletableFuture.failedFuture(failure)
+                            : CompletableFuture.completedFuture(null);
                 })
-                .exceptionally(cause -> {
-                    result.completeExceptionally(cause);
-                    return null;
-                });
-    }
-
-    private void onPage(RequestOutcome page) {
-        if (page.hasLostReports()) {
-            return;
-        }
-        if (page.status() != RequestOutcome.Status.APPLIED) {
-            isSupported = page.reason() != RejectReason.UNSUPPORTED_RULES && page.reason() != RejectReason.BAD_ENUM;
-            failure = isSupported
-                    ? "the exchange did not give the list " + lists.peek() + " ("
-                            + (page.reason() == RejectReason.NONE ? page.status() : page.reason()) + ")"
-                    : null;
-            lists.clear();
-            return;
-        }
-        ListEndDecoder end = page.first(ListEndDecoder::new);
-        if (end != null && listing.advance(end)) {
-            pages.add(page);
-            if (listing.isComplete()) {
-                lists.remove();
-                beginList();
-            }
-        }
-    }
-
-    private void beginList() {
-        ListKind next = lists.peek();
-        if (next != null) {
-            listing.begin(next).account(DEFINITIONS.contains(next) ? ExchangeCommands.NO_ID : accountId);
-        }
+                .thenApply(all -> new ListedLedger(this));
     }
 
     boolean isSupported() {

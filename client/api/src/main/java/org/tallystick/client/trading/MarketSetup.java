@@ -14,6 +14,7 @@ import org.tallystick.client.BlockingClient;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.GenesisParameters;
+import org.tallystick.client.ListReader;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.SessionListener;
@@ -22,10 +23,8 @@ import org.tallystick.client.access.SessionLease;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.LedgerListing;
 import org.tallystick.client.clearing.Treasury;
-import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ClearingTerms;
-import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
 import org.tallystick.codecs.entry.ListedDirectoryDecoder;
 import org.tallystick.codecs.entry.ListedInstrumentDecoder;
@@ -256,17 +255,13 @@ public final class MarketSetup implements AutoCloseable {
 
     private Map<String, Integer> read(ListKind kind) {
         ids.clear();
-        Listing listing = session.listing().begin(kind);
-        while (!listing.isComplete()) {
-            RequestOutcome page = ask("the list of " + kind, listing::requestPage);
-            page.all(ListedInstrumentDecoder::new).forEach(each -> ids.put(each.symbol(), each.instrumentId()));
-            page.all(ListedParticipantDecoder::new).forEach(each -> ids.put(each.name(), each.participantId()));
-            page.all(ListedAccountDecoder::new)
-                    .forEach(each -> ids.put(each.participantId() + "/" + each.name(), each.accountId()));
-            if (!page.hasLostReports()) {
-                listing.advance(page.first(ListEndDecoder::new));
-            }
-        }
+        ListReader.resultOf(ListReader.blocking(session, page -> ask("the list of " + kind, page))
+                .pages(kind, page -> {
+                    page.all(ListedInstrumentDecoder::new).forEach(each -> ids.put(each.symbol(), each.instrumentId()));
+                    page.all(ListedParticipantDecoder::new).forEach(each -> ids.put(each.name(), each.participantId()));
+                    page.all(ListedAccountDecoder::new)
+                            .forEach(each -> ids.put(each.participantId() + "/" + each.name(), each.accountId()));
+                }));
         return ids;
     }
 

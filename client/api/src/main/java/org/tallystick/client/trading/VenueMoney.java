@@ -23,8 +23,6 @@ import org.tallystick.client.clearing.Statement;
 import org.tallystick.client.clearing.StatementEntry;
 import org.tallystick.client.internal.EventRecord;
 import org.tallystick.client.market.MarketFeed;
-import org.tallystick.client.order.Listing;
-import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.OperatorCommand;
@@ -102,13 +100,8 @@ final class VenueMoney {
 
     /** Reads an account's entries of a list. */
     CompletableFuture<Void> list(ListKind kind, int accountId, Consumer<RequestOutcome> onPage) {
-        Listing listing = session.listing().begin(kind).account(accountId);
-        return ListReader.of(requests)
-                .repeat(inTurn(listing::requestPage), page -> {
-                    listing.advance(page.first(ListEndDecoder::new));
-                    onPage.accept(page);
-                    return listing.isComplete();
-                })
+        return ListReader.of(session, writer -> requests.submit(inTurn(writer)))
+                .pages(own -> own.listing().begin(kind).account(accountId), onPage, () -> false)
                 .exceptionallyCompose(cause -> CompletableFuture.failedFuture(failureOf(cause)));
     }
 

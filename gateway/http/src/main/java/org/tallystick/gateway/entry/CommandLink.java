@@ -2,11 +2,14 @@ package org.tallystick.gateway.entry;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.tallystick.admin.ShardChannel;
+import org.tallystick.client.ListReader;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.ListedDirectoryDecoder;
 import org.tallystick.codecs.types.ListKind;
+import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.market.MarketState;
 
 /** How the routes reach the exchange. */
@@ -42,18 +45,22 @@ public abstract class CommandLink {
         if (!new Rules(market.rulesVersion()).has(Rules.Feature.CHANGES)) {
             return CompletableFuture.completedFuture(new NameDirectory.NextIds(0, 0, 0));
         }
-        return send(new PendingCommand(
-                        participant,
-                        PendingCommand.Kind.QUESTION,
-                        session -> session.listing().begin(ListKind.DIRECTORY).requestPage()))
-                .thenApply(receipt -> {
-                    ListedDirectoryDecoder ids = receipt.checked().outcome().first(ListedDirectoryDecoder::new);
-                    if (ids == null) {
-                        throw PendingCommand.notSent();
-                    }
-                    return new NameDirectory.NextIds(
-                            ids.nextInstrumentId(), ids.nextParticipantId(), ids.nextAccountId());
-                });
+        return directory(participant)
+                .thenApply(ids -> new NameDirectory.NextIds(
+                        ids.nextInstrumentId(), ids.nextParticipantId(), ids.nextAccountId()));
+    }
+
+    /** {@return a reader of the lists that a participant may see} A rejected page fails with an {@link ApiException}. */
+    final ListReader lists(String participant, Executor executor) {
+        return new ListReader(
+                writer -> send(new PendingCommand(participant, PendingCommand.Kind.QUESTION, writer::applyAsLong))
+                        .thenApplyAsync(receipt -> receipt.checked().outcome(), executor));
+    }
+
+    final CompletableFuture<ListedDirectoryDecoder> directory(String participant) {
+        return lists(participant, Runnable::run)
+                .all(session -> session.listing().begin(ListKind.DIRECTORY), ListedDirectoryDecoder::new)
+                .thenApply(entries -> entries.get(0));
     }
 
     /** {@return an operator's requests, each of which blocks its thread} */

@@ -19,11 +19,7 @@ record ControlRoutes(OrderRequests requests) {
     void addTo(Routes routes) {
         for (String path : List.of("/orders/cancelAll", "/assets/{assetID}/orders/cancelAll")) {
             // After a barrier, so that it misses no account.
-            routes.post(
-                            path,
-                            RouteRole.TRADE,
-                            Scope.ALL,
-                            call -> requests.link().catchUp().thenComposeAsync(now -> cancelAll(call), call.executor()))
+            routes.post(path, RouteRole.TRADE, Scope.ALL, requests.afterBarrier(this::cancelAll))
                     .cancels();
         }
         routes.post("/orders/cancelAfter", RouteRole.TRADE, Scope.ALL, this::cancelAfter)

@@ -34,7 +34,6 @@ import org.tallystick.client.access.SessionLease;
 import org.tallystick.client.access.Takeovers;
 import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.Rules;
-import org.tallystick.codecs.entry.ListedDirectoryDecoder;
 import org.tallystick.codecs.types.CancelOnDisconnect;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
@@ -260,15 +259,8 @@ public final class ExchangeLink extends CommandLink implements RequestAuthentica
         if (!new Rules(market.rulesVersion()).has(Rules.Feature.CHANGES)) {
             return CompletableFuture.completedFuture(false);
         }
-        return send(new PendingCommand(
-                        principal,
-                        PendingCommand.Kind.QUESTION,
-                        session -> session.listing().begin(ListKind.DIRECTORY).requestPage()))
-                .thenApply(receipt -> receipt.checked()
-                                .outcome()
-                                .first(ListedDirectoryDecoder::new)
-                                .ownerRevision()
-                        > 0)
+        return directory(principal)
+                .thenApply(directory -> directory.ownerRevision() > 0)
                 .exceptionally(unanswered -> true);
     }
 

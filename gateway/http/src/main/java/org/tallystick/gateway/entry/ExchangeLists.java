@@ -7,11 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.tallystick.client.RequestOutcome;
-import org.tallystick.client.order.Listing;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.types.ListKind;
-import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
 
@@ -24,7 +22,6 @@ final class ExchangeLists {
     private final boolean isSupported;
     private final ObjectNode lists = ApiJson.object();
     private CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
-    private Listing listing;
     private boolean isComplete = true;
 
     /** Under rules that lack the feature, the lists are empty. */
@@ -49,31 +46,19 @@ final class ExchangeLists {
 
     private <T> CompletableFuture<Void> read(
             ListKind kind, Function<RequestOutcome, Stream<T>> reader, List<T> entries) {
-        PendingCommand question =
-                new PendingCommand(call.caller().participant(), PendingCommand.Kind.QUESTION, session -> {
-                    listing = listing == null ? session.listing().begin(kind) : listing;
-                    return listing.requestPage();
-                });
+        List<ListEndDecoder> ends = new ArrayList<>();
         return requests.link()
-                .send(question)
-                .thenComposeAsync(
-                        receipt -> {
-                            reader.apply(advance(receipt.checked().outcome())).forEach(entries::add);
-                            if (!listing.isComplete() && entries.size() < MAX_LISTED) {
-                                return read(kind, reader, entries);
-                            }
-                            isComplete &= listing.isComplete();
-                            listing = null;
-                            return requests.link().reached(receipt.number());
+                .lists(call.caller().participant(), call.executor())
+                .pages(
+                        session -> session.listing().begin(kind),
+                        page -> {
+                            reader.apply(page).forEach(entries::add);
+                            ends.add(0, page.first(ListEndDecoder::new));
                         },
-                        call.executor());
-    }
-
-    private RequestOutcome advance(RequestOutcome page) {
-        ListEndDecoder end = page.first(ListEndDecoder::new);
-        if (end == null || page.hasLostReports() || !listing.advance(end)) {
-            throw ApiException.unavailable("the gateway lost a part of the exchange's answer; ask again");
-        }
-        return page;
+                        () -> entries.size() >= MAX_LISTED)
+                .thenCompose(all -> {
+                    isComplete &= ends.get(0).lastPage() == 1;
+                    return requests.link().reached(ends.get(0).eventSeq());
+                });
     }
 }

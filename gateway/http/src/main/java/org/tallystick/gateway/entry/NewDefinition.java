@@ -70,16 +70,7 @@ record NewDefinition(
     private CompletableFuture<Integer> freeId() {
         return requests.link()
                 .nextIds(call.caller().participant())
-                .thenApplyAsync(
-                        next -> {
-                            int id = switch (kind) {
-                                case PARTICIPANT -> next.participant();
-                                case ACCOUNT -> next.account();
-                                case ASSET, INSTRUMENT -> next.instrument();
-                            };
-                            return id > 0 ? id : lowestUnlisted();
-                        },
-                        call.executor());
+                .thenApplyAsync(next -> kind.nextId(next) > 0 ? kind.nextId(next) : lowestUnlisted(), call.executor());
     }
 
     /** Older rules retire no id. */

@@ -63,10 +63,7 @@ record OrderRoutes(OrderRequests requests, boolean isOutOfTurn) {
         routes.post(OF_ASSET + "/orders/" + MAKE, RouteRole.TRADE, Scope.ONE, requests.command(this::make));
         // After a barrier, so that it misses no fill.
         routes.post(
-                "/assets/{assetID}/positions/close",
-                RouteRole.TRADE,
-                Scope.ONE,
-                call -> requests.link().catchUp().thenComposeAsync(now -> close(call), call.executor()));
+                "/assets/{assetID}/positions/close", RouteRole.TRADE, Scope.ONE, requests.afterBarrier(this::close));
         for (String orders : List.of(OF_ASSET + "/orders/", "/orders/")) {
             for (String id : List.of(BY_ID, BY_CLIENT_ID)) {
                 routes.post(orders + REPLACE + id, RouteRole.TRADE, Scope.CLIENT_ID, requests.command(this::replace));

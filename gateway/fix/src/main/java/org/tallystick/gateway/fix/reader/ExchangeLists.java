@@ -76,6 +76,10 @@ public final class ExchangeLists {
         client = new RequestClient(session, TIMEOUT, SystemNanoClock.INSTANCE);
     }
 
+    private ListReader lists() {
+        return ListReader.of(client);
+    }
+
     private final class Announcements implements SessionListener {
         @Override
         public void onListedDirectory(ListedDirectoryDecoder directory) {
@@ -139,8 +143,7 @@ public final class ExchangeLists {
             return readBounds()
                     .thenCompose(end -> hasDirectory ? readOwnerRevision() : CompletableFuture.completedFuture(0L));
         }
-        return ListReader.of(client)
-                .pages(ListKind.DIRECTORY, page -> {
+        return lists().pages(ListKind.DIRECTORY, page -> {
                     ringBytes = page.first(ListEndDecoder::new).ringBytesPerSession();
                 })
                 .thenApply(done -> ownerRevision);
@@ -168,9 +171,9 @@ public final class ExchangeLists {
         return recentSteps.computeIfAbsent(new StepsKey(instrumentId, date), key -> {
             List<ScheduledStep> steps = new ArrayList<>();
             StringBuilder zone = new StringBuilder();
-            return ListReader.of(client)
-                    .pages(
-                            client.session().listing().begin(ListKind.SCHEDULE).instrument(instrumentId),
+            return lists().pages(
+                            session ->
+                                    session.listing().begin(ListKind.SCHEDULE).instrument(instrumentId),
                             page -> {
                                 page.all(ListedZoneDecoder::new).forEach(each -> zone.append(each.zone()));
                                 page.all(ListedStepDecoder::new).forEach(each -> steps.add(ScheduledStep.of(each)));
@@ -191,7 +194,7 @@ public final class ExchangeLists {
     private CompletableFuture<?> readInstruments() {
         return reference
                 .names
-                .read(ListReader.of(client), ListKind.INSTRUMENTS, ListKind.CLEARING, ListKind.ASSETS)
+                .read(lists(), ListKind.INSTRUMENTS, ListKind.CLEARING, ListKind.ASSETS)
                 .thenRun(reference::onInstrumentsRead);
     }
 
@@ -200,7 +203,7 @@ public final class ExchangeLists {
         long revision = ownerRevision;
         return reference
                 .names
-                .read(ListReader.of(client), ListKind.PARTICIPANTS, ListKind.ACCOUNTS)
+                .read(lists(), ListKind.PARTICIPANTS, ListKind.ACCOUNTS)
                 .thenCompose(names -> instrumentReading.fresh())
                 .thenCompose(done -> readOwnerRevision())
                 .thenRun(() -> {
@@ -210,7 +213,7 @@ public final class ExchangeLists {
 
     private CompletableFuture<?> readKeys() {
         KeyTable listed = new KeyTable();
-        return ListReader.of(client).keys(listed).thenRun(() -> keys.replaceWith(listed));
+        return lists().keys(listed).thenRun(() -> keys.replaceWith(listed));
     }
 
     private CompletableFuture<Void> readTokens() {
@@ -226,20 +229,16 @@ public final class ExchangeLists {
     /** Reads only what is new, unless tokens may have left the list, or older ones have entered it. */
     private CompletableFuture<Void> readTokens(long revision) {
         if (revision == tokenRevision) {
-            return readInto(tokens);
+            return lists().tokens(tokens);
         }
         TokenTable listed = new TokenTable();
-        return readInto(listed).thenRun(() -> {
+        return lists().tokens(listed).thenRun(() -> {
             if (revision > 0) {
                 tokens.doubtOlderTokens();
             }
             tokens.replaceWith(listed);
             tokenRevision = revision;
         });
-    }
-
-    private CompletableFuture<Void> readInto(TokenTable table) {
-        return ListReader.of(client).repeat(() -> table.requestPage(client.session()), table::onPage);
     }
 
     /** A new connection may be one to a restored exchange, so the next readings start from scratch. */
