@@ -390,6 +390,18 @@ final class ClusterCommands {
         }
     }
 
+    /** A command about any cluster, which a folder or its members name. */
+    @Command
+    abstract static class MembersJob extends ClusterJob {
+        @Mixin
+        MembersOptions members;
+
+        @Override
+        final MembersOptions remote() {
+            return members;
+        }
+    }
+
     /** A command about the nodes of a cluster. */
     @Command
     abstract static class ClusterJob extends TallyCommand {

@@ -17,9 +17,7 @@ import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.FrameJoining;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.local.ClusterStatus;
-import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.NamedMembers;
@@ -63,9 +61,6 @@ final class ClusterUpgradeCommand extends OperatorCall {
               tally money liquidation-fee SYMBOL default
               tally money funding-terms SYMBOL --every 8h""";
 
-    /** The last answer: {@code NONE} where the rules were taken, null before the first. */
-    private RejectReason answer;
-
     /** Members that gave no status. */
     private List<Integer> silent;
 
@@ -73,14 +68,12 @@ final class ClusterUpgradeCommand extends OperatorCall {
     private NodeStatus before;
 
     @Override
-    int run(ShardFile.Entry cluster) {
+    int run() {
         silent = List.of();
         before = null;
-        answer = cluster.cluster() == null
-                ? answerFrom(members.open(cluster))
-                : answerFrom(LocalCluster.open(cluster.cluster()).glance(), true);
+        answer = dir() == null ? answerFrom(members.open(cluster())) : answerFrom(open().glance(), true);
         if (answer == null || answer == RejectReason.RULES_IN_FORCE) {
-            ask(cluster);
+            ask(connection -> connection.sendRulesUpgrade(VERSION));
         }
         return tell();
     }
@@ -88,7 +81,7 @@ final class ClusterUpgradeCommand extends OperatorCall {
     /** A member that tells no status may still be ready, behind a firewall. Then only the exchange knows. */
     private RejectReason answerFrom(NamedMembers named) {
         ClusterStatus status = named.look();
-        learnOperator(named.cluster());
+
         silent = status.nodes().stream()
                 .filter(node -> node.state() == NodeStatus.State.UNREACHABLE)
                 .map(NodeStatus::id)
@@ -148,36 +141,19 @@ final class ClusterUpgradeCommand extends OperatorCall {
         return isEmpty ? RejectReason.NO_GENESIS : null;
     }
 
-    /** A request is lost with its leader, and a node that has just started needs a moment to state what it knows. */
-    @Override
-    void repeatRequest(ExchangeConnection connection, IdleStrategy idle) {
-        long beganNs = System.nanoTime();
-        long askedNs = beganNs - ASK_AGAIN_NS;
-        while ((answer == null || answer == RejectReason.MEMBERS_NOT_READY) && hasTime(beganNs)) {
-            // The last request keeps time for its answer; an earlier refusal says nothing about it.
-            if (System.nanoTime() - askedNs >= ASK_AGAIN_NS
-                    && hasTime(beganNs - ASK_AGAIN_NS / 2)
-                    && connection.sendRulesUpgrade(VERSION) > 0) {
-                askedNs = System.nanoTime();
-                answer = null;
-            }
-            idle.idle(connection.poll());
-            if (connection.refusal() != null) {
-                throw connection.refusal();
-            }
-        }
-        if (answer == RejectReason.NONE || answer == RejectReason.RULES_IN_FORCE) {
-            joinFrames(new BlockingClient<>(
-                    connection, idle::idle, Duration.ofSeconds(timeout), IllegalStateException::new));
-        }
-    }
-
     /** An exchange that began before version 4 of the rules joins no frames until an operator turns that on. */
-    private void joinFrames(BlockingClient<IllegalStateException> client) {
+    @Override
+    void followUp(ExchangeConnection connection, IdleStrategy idle) {
+        if (answer != RejectReason.NONE && answer != RejectReason.RULES_IN_FORCE) {
+            return;
+        }
+        BlockingClient<IllegalStateException> client =
+                new BlockingClient<>(connection, idle::idle, Duration.ofSeconds(timeout), IllegalStateException::new);
         String obstacle;
         try {
+            client.await("the exchange is connected", connection::isConnected);
             ExchangeSession session =
-                    client.attach(SessionConfig.of(operator, "tally-upgrade"), new SessionListener() {});
+                    client.attach(SessionConfig.of(principalOf(connection), "tally-upgrade"), new SessionListener() {});
             // Under the clock of flows, the request must not move the time.
             session.transactTimeNs(0);
             OperatorCommand join = OperatorCommand.of("FrameJoiningRequest").set("joining", FrameJoining.ON.value());
@@ -202,7 +178,7 @@ final class ClusterUpgradeCommand extends OperatorCall {
                 "not every member has stated that it knows version " + VERSION
                         + " of the rules. All must run this build and take part, and the exchange needs free connections"
                         + (silent.isEmpty() ? "" : ". Nodes " + silent + " report no status: down, or an older build?");
-            case NOT_AUTHORIZED -> "'" + operator + "' is not an operator; name one with --operator";
+            case NOT_AUTHORIZED -> "'" + principal + "' is not an operator; name one with --operator";
             case NO_GENESIS -> "the exchange is empty, and will get its rules with its genesis";
             case UNKNOWN_CONNECTION -> "the exchange has no free connection";
             default -> "the exchange rejected it";

@@ -39,7 +39,6 @@ import org.tallystick.terminal.console.NamedMembers;
 import org.tallystick.terminal.console.PlainWriter;
 import org.tallystick.terminal.console.SiteStatus;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The commands that show what the nodes of a cluster say and have. */
@@ -64,7 +63,7 @@ final class ClusterViewCommands {
                 "  tally cluster status --json --dir target/c3",
                 "  tally cluster status --members a:9000,b:9000,c:9000 --key view.key"
             })
-    static final class Status extends ClusterCommands.ClusterJob {
+    static final class Status extends ClusterCommands.MembersJob {
         private static final String HOME_AND_CLEAR = "\033[H\033[J";
 
         @Option(names = "--json", description = "Print it as JSON.")
@@ -77,14 +76,6 @@ final class ClusterViewCommands {
                 fallbackValue = "1",
                 description = "Refresh it at this interval in seconds, until Ctrl-C; default: 1.")
         private Double watch;
-
-        @Mixin
-        private MembersOptions members;
-
-        @Override
-        MembersOptions remote() {
-            return members;
-        }
 
         @Override
         public Integer call() throws Exception {
@@ -282,17 +273,9 @@ final class ClusterViewCommands {
                 "  tally cluster verify --dir target/c3",
                 "  tally cluster verify --members a:9000,b:9000,c:9000 --key view.key"
             })
-    static final class Verify extends ClusterCommands.ClusterJob {
+    static final class Verify extends ClusterCommands.MembersJob {
         private List<Member> all;
         private ClientKey key;
-
-        @Mixin
-        private MembersOptions members;
-
-        @Override
-        MembersOptions remote() {
-            return members;
-        }
 
         @Override
         int run() {
@@ -442,10 +425,6 @@ final class ClusterViewCommands {
             }
             lines.addAll(sites.lines());
             return lines;
-        }
-
-        static String json(ClusterStatus status) {
-            return tree(status).toPrettyString();
         }
 
         static ObjectNode tree(ClusterStatus status) {

@@ -1,8 +1,6 @@
 package org.tallystick.terminal.cluster;
 
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Properties;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.archive.restore.PeerCopier;
 import org.tallystick.node.NodeConfig;
@@ -70,16 +68,14 @@ public final class NodeCommand extends CommandGroup {
                 "2:usage error"
             },
             footer = {"  tally node reseed node.properties", "  tally node reseed node.properties --from /mnt/backup"})
-    static final class ReseedNode extends TallyCommand {
-        @Parameters(paramLabel = "CONFIG", description = "File of the node's settings.")
-        private Path config;
+    static final class ReseedNode extends ResizeCommands.NodeJob {
 
         @Mixin
         private ReseedOptions options;
 
         @Override
         public Integer call() throws IOException {
-            NodeConfig node = checked("", () -> NodeSettings.read(config, System.getenv(), new Properties()));
+            NodeConfig node = node();
             options.reseedOverNetwork(node, this::warn, text -> say("node %d %s", node.memberId(), text));
             return ExitCodes.DONE;
         }

@@ -1,17 +1,12 @@
 package org.tallystick.terminal.cluster;
 
-import org.agrona.concurrent.IdleStrategy;
-import org.tallystick.client.ExchangeConnection;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.entry.OpenAckDecoder;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.SiteState;
-import org.tallystick.embedded.ShardFile;
-import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.status.StatusReader;
 import org.tallystick.terminal.console.ExitCodes;
-import org.tallystick.terminal.console.NamedMembers;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -38,28 +33,20 @@ final class OpenCommand extends OperatorCall {
             description = "Keep the restored orders, which their owners may have cancelled since.")
     private boolean keepsOrders;
 
-    /** {@code NONE} once it is open; null before the final answer. */
-    private RejectReason answer;
-
     /** As of the first answer; negative if it was open. */
     private long restoredOrders;
 
-    @SuppressWarnings("PMD.SingularField") // Each answer moves it while the request is repeated.
-    private long heardNs;
-
     @Override
-    int run(ShardFile.Entry cluster) {
+    int run() {
         answer = null;
         restoredOrders = -1;
-        if (cluster.cluster() == null) {
-            NamedMembers named = members.open(cluster);
-            named.look();
-            learnOperator(named.cluster());
-        } else if (LocalCluster.open(cluster.cluster()).glance().nodes().stream()
+        if (dir() == null) {
+            members.open(cluster()).look();
+        } else if (open().glance().nodes().stream()
                 .noneMatch(node -> node.isRunning() || node.state() == NodeStatus.State.UP)) {
-            throw new IllegalStateException("not opened: no node of " + cluster.cluster() + " is running");
+            throw new IllegalStateException("not opened: no node of " + dir() + " is running");
         }
-        ask(cluster);
+        ask(connection -> connection.sendOpenRequest(keepsOrders));
         if (answer != RejectReason.NONE) {
             throw new IllegalStateException(failure());
         }
@@ -70,7 +57,7 @@ final class OpenCommand extends OperatorCall {
                     "the market is open; %s %s",
                     Wording.count(restoredOrders, "restored order"), keepsOrders ? "kept" : "cancelled");
         }
-        if (cluster.cluster() != null && LocalCluster.open(cluster.cluster()).holdsMoney()) {
+        if (dir() != null && open().holdsMoney()) {
             say("%s", StatusReader.MONEY_HELD);
         }
         return ExitCodes.DONE;
@@ -90,23 +77,8 @@ final class OpenCommand extends OperatorCall {
     }
 
     @Override
-    void repeatRequest(ExchangeConnection connection, IdleStrategy idle) {
-        heardNs = System.nanoTime();
-        long askedNs = heardNs - ASK_AGAIN_NS;
-        while (answer == null && hasTime(heardNs)) {
-            if (System.nanoTime() - askedNs >= ASK_AGAIN_NS && connection.sendOpenRequest(keepsOrders) > 0) {
-                askedNs = System.nanoTime();
-            }
-            idle.idle(connection.poll());
-            if (connection.refusal() != null) {
-                throw connection.refusal();
-            }
-        }
-    }
-
-    @Override
     public void onOpenAck(OpenAckDecoder ack) {
-        heardNs = System.nanoTime();
+        restartTimeout();
         restoredOrders = Math.max(restoredOrders, ack.restoredOrders());
         if (ack.siteState() == SiteState.OPEN) {
             answer = RejectReason.NONE;

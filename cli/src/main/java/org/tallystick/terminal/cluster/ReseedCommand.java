@@ -45,23 +45,15 @@ import picocli.CommandLine.Option;
             "  tally cluster start --dir target/c3",
             "  tally cluster reseed --node 2 --members a:9000,b:9000,c:9000 --key view.key --folder /data/node"
         })
-final class ReseedCommand extends ClusterCommands.ClusterJob {
+final class ReseedCommand extends ClusterCommands.MembersJob {
     @Option(names = "--node", paramLabel = "N", required = true, description = "The node.")
     private int node;
-
-    @Mixin
-    private MembersOptions members;
 
     @Option(names = "--folder", paramLabel = "NODE_DIR", description = "With --members: the node's own folder.")
     private Path folder;
 
     @Mixin
     private ReseedOptions options;
-
-    @Override
-    MembersOptions remote() {
-        return members;
-    }
 
     @Override
     boolean needsOneShard() {

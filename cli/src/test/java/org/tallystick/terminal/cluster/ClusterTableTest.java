@@ -110,12 +110,12 @@ final class ClusterTableTest {
                 NodeStatus.Site.NONE)));
 
         assertEquals(List.of("node 0: " + warning), ClusterTable.lines(status).subList(2, 3));
-        assertTrue(ClusterTable.json(status).contains("\"warning\" : \"" + warning + "\""));
+        assertTrue(ClusterTable.tree(status).toPrettyString().contains("\"warning\" : \"" + warning + "\""));
     }
 
     @Test
     void shouldLeaveOutOfJsonWhatANodeDoesNotTell() {
-        String json = ClusterTable.json(STATUS);
+        String json = ClusterTable.tree(STATUS).toPrettyString();
 
         assertEquals("""
                 {
