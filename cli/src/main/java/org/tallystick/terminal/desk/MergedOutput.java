@@ -100,7 +100,7 @@ final class MergedOutput {
         }
         Set<Integer> shards = new TreeSet<>(done);
         shards.addAll(failures.keySet());
-        return all.put("shards", shards.stream().map(this::answerOf).toList());
+        return all.each("shards", shards, this::answerOf);
     }
 
     private JsonFields answerOf(int shard) {

@@ -77,6 +77,13 @@ public final class Wording {
         return typed.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
+    /** Throws an {@link IllegalArgumentException}, which a command reports as wrong usage, unless a condition holds. */
+    public static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new IllegalArgumentException(problem);
+        }
+    }
+
     /** A question and a blank, or nothing where no name is near. */
     public static String didYouMean(String typed, Collection<String> names) {
         Map<String, String> byLowerCase = new HashMap<>();

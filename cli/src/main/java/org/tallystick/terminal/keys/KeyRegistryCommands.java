@@ -308,12 +308,10 @@ final class KeyRegistryCommands {
                     && traders.contains(row.participant());
             if (isJson()) {
                 return print(new JsonFields()
-                        .put(
+                        .each(
                                 "keys",
-                                rows.stream()
-                                        .map(row -> row.json()
-                                                .optional("traderSeesAll", seesOthers.test(row) ? true : null))
-                                        .toList()));
+                                rows,
+                                row -> row.json().optional("traderSeesAll", seesOthers.test(row) ? true : null)));
             }
             TextTable table = new TextTable("fingerprint", "client", "state", "roles");
             for (KeyRow row : rows) {

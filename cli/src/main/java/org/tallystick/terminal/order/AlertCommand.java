@@ -34,8 +34,7 @@ public final class AlertCommand extends CommandGroup {
                     .map(report -> new AlertNews(desk(), report))
                     .toList();
             return isJson()
-                    ? print(new JsonFields()
-                            .put("alerts", alerts.stream().map(AlertNews::json).toList()))
+                    ? print(new JsonFields().each("alerts", alerts, AlertNews::json))
                     : print(
                             alerts.isEmpty()
                                     ? "no alerts"

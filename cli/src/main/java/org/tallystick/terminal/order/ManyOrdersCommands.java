@@ -230,10 +230,7 @@ final class ManyOrdersCommands {
         protected int run() {
             List<ReportFormatter> orders = orNone(this::orders);
             if (isJson()) {
-                return print(new JsonFields()
-                        .put(
-                                "orders",
-                                orders.stream().map(ReportFormatter::json).toList()));
+                return print(new JsonFields().each("orders", orders, ReportFormatter::json));
             }
             boolean hasAccounts = !orders.isEmpty() && directory().ownAccounts().size() > 1;
             TextTable table = isUnited()

@@ -163,8 +163,7 @@ final class NewOrderCommands {
                 hint = "\n'tally instrument list' shows which derivative is stale.";
             }
             return fail(
-                    new JsonFields()
-                            .put("orders", orders.stream().map(OrderStory::json).toList()),
+                    new JsonFields().each("orders", orders, OrderStory::json),
                     new CommandFailure(reason, "Rejected: " + cause.phrase() + ".\n" + cause.why() + hint)
                             .with(cause.refusal()));
         }

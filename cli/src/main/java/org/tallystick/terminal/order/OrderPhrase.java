@@ -1,5 +1,7 @@
 package org.tallystick.terminal.order;
 
+import static org.tallystick.terminal.desk.Wording.require;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -416,11 +418,5 @@ final class OrderPhrase {
     private String next(String what) {
         require(!words.isEmpty(), what + " is missing: say it " + EXAMPLE);
         return words.remove();
-    }
-
-    private static void require(boolean condition, String problem) {
-        if (!condition) {
-            throw new IllegalArgumentException(problem);
-        }
     }
 }

@@ -56,11 +56,7 @@ record OrderStory(List<ReportFormatter> reports, Set<Long> bustedTrades) {
         return last().json()
                 .optional("why", last().why())
                 .optional("averagePrice", averagePrice())
-                .put(
-                        "fills",
-                        fills().stream()
-                                .map(each -> each.fill().optional("busted", isBusted(each) ? true : null))
-                                .toList());
+                .each("fills", fills(), each -> each.fill().optional("busted", isBusted(each) ? true : null));
     }
 
     private boolean isBusted(ReportFormatter report) {

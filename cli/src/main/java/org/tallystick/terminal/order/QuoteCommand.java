@@ -344,9 +344,8 @@ final class QuoteCommand extends DeskCommand {
                         .thenComparing(Outcome::side))
                 .toList();
         List<OrderStory> affected = OrderStory.of(desk(), outcome.all(ExecutionReportDecoder::new), Set.of());
-        JsonFields json = new JsonFields()
-                .put("sides", all.stream().map(Outcome::json).toList())
-                .put("affected", affected.stream().map(OrderStory::json).toList());
+        JsonFields json =
+                new JsonFields().each("sides", all, Outcome::json).each("affected", affected, OrderStory::json);
         if (!isJson()) {
             for (String name : symbols) {
                 List<String> lines = all.stream()

@@ -1,5 +1,7 @@
 package org.tallystick.terminal.order;
 
+import static org.tallystick.terminal.desk.Wording.require;
+
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -146,11 +148,5 @@ final class QuotePhrase {
 
     private static CommandFailure misspelt(RejectReason reason, String message) {
         return new CommandFailure(reason.name(), ExitCodes.WRONG_USAGE, message);
-    }
-
-    private static void require(boolean condition, String problem) {
-        if (!condition) {
-            throw new IllegalArgumentException(problem);
-        }
     }
 }

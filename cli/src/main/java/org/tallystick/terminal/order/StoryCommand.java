@@ -44,13 +44,9 @@ abstract class StoryCommand extends DeskCommand {
                 .toList();
         if (isJson()) {
             return print(new JsonFields()
-                    .put(
-                            "orders",
-                            stories.get(true).stream().map(OrderStory::json).toList())
-                    .put(
-                            "affected",
-                            stories.get(false).stream().map(OrderStory::json).toList())
-                    .put("alerts", alerts.stream().map(AlertNews::json).toList()));
+                    .each("orders", stories.get(true), OrderStory::json)
+                    .each("affected", stories.get(false), OrderStory::json)
+                    .each("alerts", alerts, AlertNews::json));
         }
         stories.get(true).forEach(story -> print(story.text()));
         stories.get(false).forEach(story -> print("your " + story.text()));

@@ -94,8 +94,7 @@ public final class AccountCommand extends CommandGroup {
         protected int run() {
             List<NameDirectory.Account> all = accounts();
             if (isJson()) {
-                return print(new JsonFields()
-                        .put("accounts", all.stream().map(this::json).toList()));
+                return print(new JsonFields().each("accounts", all, this::json));
             }
             TextTable table = new TextTable("number", "participant", "account");
             all.forEach(each -> table.row(Integer.toString(each.id()), owner(each), each.label()));

@@ -306,10 +306,7 @@ public final class CalendarCommand extends CommandGroup {
                     .toList();
             warnOfEnds(all);
             if (isJson()) {
-                return print(new JsonFields()
-                        .put(
-                                "instruments",
-                                all.stream().map(ProtectionView::json).toList()));
+                return print(new JsonFields().each("instruments", all, ProtectionView::json));
             }
             TextTable table = new TextTable("symbol", "calendar", "until", "phase", "next");
             all.forEach(each -> table.row(

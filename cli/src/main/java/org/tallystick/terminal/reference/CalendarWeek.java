@@ -62,9 +62,7 @@ record CalendarWeek(List<CalendarDay> days) {
                 .map(day -> new JsonFields()
                         .put("date", day.date().toString())
                         .put("reason", day.reason())
-                        .put(
-                                "phases",
-                                day.periods().stream().map(CalendarWeek::json).toList()))
+                        .each("phases", day.periods(), CalendarWeek::json))
                 .toList();
     }
 

@@ -135,14 +135,13 @@ record ClearingView(ClearedInstrument instrument) {
             return json.put("baseAsset", instrument.base().symbol());
         }
         json.put("multiplier", terms.multiplier())
-                .put(
+                .each(
                         "tiers",
-                        terms.tiers().stream()
-                                .map(tier -> new JsonFields()
-                                        .put("fromValue", instrument.quote().amount(tier.fromValue()))
-                                        .put("initialPpm", tier.initialPpm())
-                                        .put("maintenancePpm", tier.maintenancePpm()))
-                                .toList())
+                        terms.tiers(),
+                        tier -> new JsonFields()
+                                .put("fromValue", instrument.quote().amount(tier.fromValue()))
+                                .put("initialPpm", tier.initialPpm())
+                                .put("maintenancePpm", tier.maintenancePpm()))
                 .put("markIntervalMs", orNull(terms.markIntervalMs()))
                 .put("houseRangePpm", houseRangePpm())
                 .put("maxPositions", orNull(terms.maxPositions()))

@@ -24,6 +24,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.terminal.console.CommandGroup;
 import org.tallystick.terminal.console.ExitCodes;
+import org.tallystick.terminal.desk.AboutInstrument;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.BasisAdvice;
 import org.tallystick.terminal.desk.CommandFailure;
@@ -321,12 +322,7 @@ public final class InstrumentCommand extends CommandGroup {
             Map<Integer, ClearedInstrument> cleared =
                     all.isEmpty() ? Map.of() : directory().cleared();
             if (isJson()) {
-                return print(new JsonFields()
-                        .put(
-                                "instruments",
-                                all.stream()
-                                        .map(each -> json(each, cleared.get(each.id())))
-                                        .toList()));
+                return print(new JsonFields().each("instruments", all, each -> json(each, cleared.get(each.id()))));
             }
             List<String> old = cleared.values().stream()
                     .filter(each -> SafeguardsView.appliesTo(each) && new SettlementView(each).hasOldTerms())
@@ -373,18 +369,11 @@ public final class InstrumentCommand extends CommandGroup {
             description =
                     "Shows an instrument, its clearing, its protection, its next phase, and what an uncross would do.",
             footer = "  tally instrument show ABC")
-    static final class Show extends DeskCommand {
-        @Parameters(paramLabel = "SYMBOL", description = "The instrument.")
-        private String symbol;
-
-        @Override
-        protected ShardScope scope() {
-            return ShardScope.ofSymbol(symbol);
-        }
+    static final class Show extends AboutInstrument {
 
         @Override
         protected int run() {
-            Tradable it = directory().instrument(symbol);
+            Tradable it = instrument();
             Inbox.Indication auction = Inbox.Indication.of(
                     desk().ask(() -> desk().session().indicative(it.id())).first(AuctionIndicativeDecoder::new));
             ProtectionView view = ProtectionView.of(desk(), it);

@@ -256,14 +256,8 @@ final class LimitCommands {
             OwnerNames names = new OwnerNames(desk());
             if (isJson()) {
                 return print(new JsonFields()
-                        .put(
-                                "limits",
-                                limits.stream()
-                                        .map(each -> json(desk(), names, each))
-                                        .toList())
-                        .put(
-                                "blocks",
-                                blocks.stream().map(each -> json(names, each)).toList()));
+                        .each("limits", limits, each -> json(desk(), names, each))
+                        .each("blocks", blocks, each -> json(names, each)));
             }
             TextTable table = new TextTable("owner", "symbol", "limit", "value", "used");
             limits.forEach(each -> table.row(
@@ -317,10 +311,7 @@ final class LimitCommands {
             others.remove(own);
             OwnerNames names = new OwnerNames(desk());
             if (isJson()) {
-                return print(json(names, own)
-                        .put(
-                                "otherBlocks",
-                                others.stream().map(each -> json(names, each)).toList()));
+                return print(json(names, own).each("otherBlocks", others, each -> json(names, each)));
             }
             print(names.text(owner)
                     + switch (own.status()) {

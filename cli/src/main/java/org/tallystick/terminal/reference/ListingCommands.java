@@ -12,13 +12,12 @@ import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.schema.WireSchema;
+import org.tallystick.terminal.desk.AboutInstrument;
 import org.tallystick.terminal.desk.Amounts;
-import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** The commands that change an instrument and need more than the dictionary gives. */
 @SuppressWarnings("PMD.MissingStaticMethodInNonInstantiatableClass") // It holds nested commands only.
@@ -35,9 +34,7 @@ final class ListingCommands {
                 "  tally instrument amend ABC --tick 0.05",
                 "  tally instrument amend ETH-USD --maker-fee 0 --taker-fee 0.1"
             })
-    static final class Amend extends DeskCommand {
-        @Parameters(paramLabel = "SYMBOL", description = "The instrument.")
-        private String symbol;
+    static final class Amend extends AboutInstrument {
 
         @Option(names = "--tick", paramLabel = "PRICE", description = "The step of prices.")
         private String tick;
@@ -70,17 +67,12 @@ final class ListingCommands {
         private String name;
 
         @Override
-        protected ShardScope scope() {
-            return ShardScope.ofSymbol(symbol);
-        }
-
-        @Override
         protected int run() {
             check(
                     Stream.of(tick, lot, min, max, makerFee, takerFee, name).anyMatch(Objects::nonNull),
                     "Say what to change, for example with --tick or --taker-fee");
             check(name == null || !name.isEmpty(), "--name must not be empty");
-            Tradable old = directory().instrument(symbol);
+            Tradable old = instrument();
             Map<String, String> before = terms(old);
             new OperatorRequest("AmendRequest", old)
                     .units("tickSize", units("--tick", tick, old.priceDecimals()))
@@ -94,7 +86,7 @@ final class ListingCommands {
             JsonFields json = new JsonFields().put("instrumentId", old.id()).put("symbol", symbol);
             StringJoiner changes = new StringJoiner(", ", "amended " + symbol + ": ", "")
                     .setEmptyValue(symbol + " already had these terms");
-            terms(directory().instrument(symbol)).forEach((key, value) -> {
+            terms(instrument()).forEach((key, value) -> {
                 json.put(key, value);
                 if (!value.equals(before.get(key))) {
                     changes.add(WireSchema.snake(key).replace('_', ' ') + " " + value
@@ -150,9 +142,7 @@ final class ListingCommands {
                 "Its orders are cancelled, and money stays on its shard. Repeat the command to complete an interrupted move."
             },
             footer = "  tally instrument move ABC --to 1")
-    static final class Move extends DeskCommand {
-        @Parameters(paramLabel = "SYMBOL", description = "The instrument.")
-        private String symbol;
+    static final class Move extends AboutInstrument {
 
         @Option(names = "--to", paramLabel = "SHARD", required = true, description = "Its new shard.")
         private int target;

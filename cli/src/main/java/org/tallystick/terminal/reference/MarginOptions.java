@@ -1,5 +1,7 @@
 package org.tallystick.terminal.reference;
 
+import static org.tallystick.terminal.desk.Wording.require;
+
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -161,11 +163,5 @@ final class MarginOptions {
 
     static String percentNumber(int ppm) {
         return DecimalText.toShortString(ppm, PERCENT_DECIMALS);
-    }
-
-    static void require(boolean condition, String problem) {
-        if (!condition) {
-            throw new IllegalArgumentException(problem);
-        }
     }
 }

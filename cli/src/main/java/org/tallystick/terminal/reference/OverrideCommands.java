@@ -10,6 +10,7 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Interval;
+import org.tallystick.terminal.desk.AboutInstrument;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
@@ -53,15 +54,13 @@ final class OverrideCommands {
                             .toList());
             if (isJson()) {
                 return print(new JsonFields()
-                        .put(
+                        .each(
                                 "instruments",
-                                changed.stream()
-                                        .map(each -> each.json()
-                                                .put(
-                                                        "previousPhase",
-                                                        before.get(each.instrument()
-                                                                .id())))
-                                        .toList()));
+                                changed,
+                                each -> each.json()
+                                        .put(
+                                                "previousPhase",
+                                                before.get(each.instrument().id()))));
             }
             changed.forEach(each -> print(line(each)));
             return changed.isEmpty() ? print("no instrument was " + done) : ExitCodes.DONE;
@@ -112,9 +111,7 @@ final class OverrideCommands {
                 "It takes the calendar's current phase at once. See 'tally calendar'."
             },
             footer = {"  tally instrument schedule ABC equities", "  tally instrument schedule ABC --off"})
-    static final class Schedule extends DeskCommand {
-        @Parameters(index = "0", paramLabel = "SYMBOL", description = "The instrument.")
-        private String symbol;
+    static final class Schedule extends AboutInstrument {
 
         @Parameters(
                 index = "1",
@@ -134,11 +131,6 @@ final class OverrideCommands {
         }
 
         @Override
-        protected ShardScope scope() {
-            return ShardScope.ofSymbol(symbol);
-        }
-
-        @Override
         protected int run() {
             check(
                     isOff == (calendar == null),
@@ -146,8 +138,8 @@ final class OverrideCommands {
             if (!isOff) {
                 checkName("calendar", calendar);
             }
-            follow(desk(), directory().instrument(symbol), calendar, "The schedule of " + symbol + " is unchanged.");
-            ProtectionView now = ProtectionView.of(desk(), directory().instrument(symbol));
+            follow(desk(), instrument(), calendar, "The schedule of " + symbol + " is unchanged.");
+            ProtectionView now = ProtectionView.of(desk(), instrument());
             return isJson()
                     ? print(now.json())
                     : print(symbol + " follows " + (isOff ? "no calendar" : calendar + " until " + now.calendarEnd())
@@ -166,9 +158,7 @@ final class OverrideCommands {
                 "  tally instrument step ABC move 2030-01-07T09:15:00+01:00",
                 "  tally instrument step ABC skip"
             })
-    static final class Step extends DeskCommand {
-        @Parameters(index = "0", paramLabel = "SYMBOL", description = "The instrument.")
-        private String symbol;
+    static final class Step extends AboutInstrument {
 
         @Parameters(index = "1", paramLabel = "ACTION", description = "move or skip.")
         private String action;
@@ -181,11 +171,6 @@ final class OverrideCommands {
         private String time;
 
         @Override
-        protected ShardScope scope() {
-            return ShardScope.ofSymbol(symbol);
-        }
-
-        @Override
         protected int run() {
             OperatorRequest request = new OperatorRequest("StepRequest")
                     .set("instrumentId", symbol)
@@ -195,7 +180,7 @@ final class OverrideCommands {
                     "Expected 'move' with a time, or 'skip' without one");
             request.set("movedTo", time == null ? null : movedTo());
             request.send(desk(), "The schedule of " + symbol + " is unchanged.");
-            ProtectionView now = ProtectionView.of(desk(), directory().instrument(symbol));
+            ProtectionView now = ProtectionView.of(desk(), instrument());
             return isJson() ? print(now.json()) : print(line(now));
         }
 
@@ -209,8 +194,7 @@ final class OverrideCommands {
             check(
                     time.matches("\\+[1-9]\\d{0,3}[smhd]"),
                     "'" + time + "' is not a delay: expected +30s, +10m, +1h or +1d");
-            List<ScheduledStep> steps =
-                    CalendarCommand.stepsAhead(desk(), directory().instrument(symbol), 1);
+            List<ScheduledStep> steps = CalendarCommand.stepsAhead(desk(), instrument(), 1);
             if (steps.isEmpty()) {
                 throw new CommandFailure(RejectReason.NO_NEXT_STEP, symbol + " has no scheduled step left.");
             }

@@ -11,6 +11,7 @@ import org.tallystick.terminal.desk.DeskDirectory;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
+import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Option;
 
 /** The names of the participants, accounts and sessions that limits and blocks belong to. Each list is asked for once. */
@@ -34,9 +35,7 @@ final class OwnerNames {
         private String session;
 
         void check() {
-            if (account != null && session != null) {
-                throw new IllegalArgumentException("--account and --session are mutually exclusive");
-            }
+            Wording.require(account == null || session == null, "--account and --session are mutually exclusive");
         }
 
         ShardScope scope() {

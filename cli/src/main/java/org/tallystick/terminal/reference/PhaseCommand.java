@@ -6,7 +6,6 @@ import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.JsonFields;
-import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
 import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
@@ -27,9 +26,6 @@ import picocli.CommandLine.Parameters;
             "  tally instrument phase ABC continuous --uncross"
         })
 final class PhaseCommand extends UncrossingCommand {
-
-    @Parameters(index = "0", paramLabel = "SYMBOL", description = "The instrument.")
-    private String symbol;
 
     @Parameters(
             index = "1",
@@ -68,15 +64,10 @@ final class PhaseCommand extends UncrossingCommand {
     }
 
     @Override
-    protected ShardScope scope() {
-        return ShardScope.ofSymbol(symbol);
-    }
-
-    @Override
     protected int run() {
         check(price == null || uncrosses, "--price needs --uncross");
         TradingPhase wanted = phaseText == null ? null : phase(phaseText);
-        Tradable instrument = directory().instrument(symbol);
+        Tradable instrument = instrument();
         if (uncrosses && price == null && wanted != null && CallPhases.include(instrument.phase())) {
             return endCall(instrument, wanted);
         }
@@ -107,11 +98,9 @@ final class PhaseCommand extends UncrossingCommand {
 
     @Command(
             name = "end-auction",
-            description = {"Uncrosses, and begins the next phase in the same step."},
+            description = {"Uncrosses an auction, and begins the next phase in the same step."},
             footer = {"  tally instrument end-auction ABC", "  tally instrument end-auction ABC --phase halted"})
     static final class EndAuction extends UncrossingCommand {
-        @Parameters(paramLabel = "SYMBOL", description = "The instrument, which must be in an auction.")
-        private String symbol;
 
         @Option(
                 names = "--phase",
@@ -120,14 +109,9 @@ final class PhaseCommand extends UncrossingCommand {
         private String phaseText;
 
         @Override
-        protected ShardScope scope() {
-            return ShardScope.ofSymbol(symbol);
-        }
-
-        @Override
         protected int run() {
             TradingPhase wanted = phaseText == null ? null : phase(phaseText);
-            return endCall(directory().instrument(symbol), wanted);
+            return endCall(instrument(), wanted);
         }
     }
 }

@@ -12,6 +12,7 @@ import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.PriceProtection;
 import org.tallystick.codecs.schema.OperatorCommand;
+import org.tallystick.terminal.desk.AboutInstrument;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
@@ -19,7 +20,6 @@ import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code tally instrument protect}. The exchange switches off what a request leaves out, so this sends all settings. */
 @Command(
@@ -33,9 +33,7 @@ import picocli.CommandLine.Parameters;
             "  tally instrument protect ABC --dynamic-band 2.5 --auction-seconds 60",
             "  tally instrument protect ABC --collar off"
         })
-final class ProtectCommand extends DeskCommand {
-    @Parameters(paramLabel = "SYMBOL", description = "The instrument.")
-    private String symbol;
+final class ProtectCommand extends AboutInstrument {
 
     @Mixin
     private ProtectionOptions options;
@@ -47,11 +45,6 @@ final class ProtectCommand extends DeskCommand {
     private boolean isOff;
 
     @Override
-    protected ShardScope scope() {
-        return ShardScope.ofSymbol(symbol);
-    }
-
-    @Override
     protected int run() {
         check(!(takesDefaults && isOff), "--defaults and --off are mutually exclusive");
         check(
@@ -60,7 +53,7 @@ final class ProtectCommand extends DeskCommand {
         OperatorCommand command = options.appliedTo(takesDefaults ? DEFAULTS : PriceProtection.Settings.NONE);
         String guard = options.guardOr(takesDefaults ? ProtectionCommands.DEFAULT_GUARD : MarginOptions.OFF);
 
-        Tradable instrument = directory().instrument(symbol);
+        Tradable instrument = instrument();
         options.checkReference(instrument);
         SafeguardRequests safeguards = new SafeguardRequests(desk(), instrument);
         boolean setsGuard = options.hasGuard()
@@ -132,13 +125,10 @@ final class ProtectCommand extends DeskCommand {
             }
             if (isJson()) {
                 return print(new JsonFields()
-                        .put(
+                        .each(
                                 "instruments",
-                                all.stream()
-                                        .map(each -> json(
-                                                each,
-                                                cleared.get(each.instrument().id())))
-                                        .toList()));
+                                all,
+                                each -> json(each, cleared.get(each.instrument().id()))));
             }
             List<String> safeguards = SafeguardsView.headings(cleared.values());
             TextTable table = new TextTable(Stream.concat(
@@ -174,14 +164,13 @@ final class ProtectCommand extends DeskCommand {
         private int printMissing(List<MissingProtection> missing) {
             if (isJson()) {
                 return print(new JsonFields()
-                        .put(
+                        .each(
                                 "missing",
-                                missing.stream()
-                                        .map(each -> new JsonFields()
-                                                .put("symbol", each.symbol())
-                                                .put("lacks", each.name())
-                                                .put("command", commandOf(each)))
-                                        .toList()));
+                                missing,
+                                each -> new JsonFields()
+                                        .put("symbol", each.symbol())
+                                        .put("lacks", each.name())
+                                        .put("command", commandOf(each))));
             }
             TextTable table = new TextTable("instrument", "lacks", "to add it");
             missing.forEach(each -> table.row(each.symbol(), each.name(), commandOf(each)));

@@ -1,5 +1,7 @@
 package org.tallystick.terminal.reference;
 
+import static org.tallystick.terminal.desk.Wording.require;
+
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -108,7 +110,7 @@ final class ProtectionOptions {
 
     /** Ends the command if the exchange would reject the reference price. */
     void checkReference(Tradable instrument) {
-        MarginOptions.require(
+        require(
                 reference == null
                         || Amounts.price(instrument, reference) > 0
                         || instrument.kind() == InstrumentKind.SPREAD,

@@ -76,10 +76,7 @@ final class SessionCommands {
             Map<Integer, String> owners = directory().participants().stream()
                     .collect(Collectors.toMap(NameDirectory.Participant::id, NameDirectory.Participant::name));
             if (isJson()) {
-                return print(new JsonFields()
-                        .put(
-                                "sessions",
-                                all.stream().map(each -> json(each, owners)).toList()));
+                return print(new JsonFields().each("sessions", all, each -> json(each, owners)));
             }
             if (participant == null) {
                 return printCounts(all, owners);

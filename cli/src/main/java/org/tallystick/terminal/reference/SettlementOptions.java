@@ -1,6 +1,6 @@
 package org.tallystick.terminal.reference;
 
-import static org.tallystick.terminal.reference.MarginOptions.require;
+import static org.tallystick.terminal.desk.Wording.require;
 
 import java.util.List;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package org.tallystick.terminal.reference;
 
+import static org.tallystick.terminal.desk.Wording.require;
 import static org.tallystick.terminal.reference.MarginOptions.percent;
 import static org.tallystick.terminal.reference.MarginOptions.percentNumber;
-import static org.tallystick.terminal.reference.MarginOptions.require;
 
 import java.math.BigDecimal;
 import java.util.Locale;

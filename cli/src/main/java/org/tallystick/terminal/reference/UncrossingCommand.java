@@ -15,9 +15,9 @@ import org.tallystick.codecs.events.AuctionUncrossedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.types.TradingPhase;
+import org.tallystick.terminal.desk.AboutInstrument;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
-import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.OwnPast;
 import org.tallystick.terminal.desk.Wording;
@@ -25,7 +25,7 @@ import org.tallystick.terminal.desk.Wording;
 /**
  * A command that may uncross an auction. The response to an uncross has no result, so this reads it from the events.
  */
-abstract class UncrossingCommand extends DeskCommand {
+abstract class UncrossingCommand extends AboutInstrument {
     private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(3);
 
     /** Null where the event stream can be read. */
@@ -73,15 +73,14 @@ abstract class UncrossingCommand extends DeskCommand {
 
     /** Uncrosses and begins a phase in one transaction; for null, the phase that usually follows. */
     final int endCall(Tradable instrument, TradingPhase wanted) {
-        String symbol = instrument.symbol();
+
         long seqBefore = beforeUncross();
         new OperatorRequest("AuctionEndRequest", instrument)
                 .set("phase", wanted == null ? null : wanted.name())
                 .send(desk(), symbol + " was not uncrossed.");
         JsonFields json = new JsonFields().put("symbol", symbol);
         tellUncross(instrument, seqBefore, json);
-        return tellPhase(
-                instrument, wanted == null ? directory().instrument(symbol).phase() : wanted, json);
+        return tellPhase(instrument, wanted == null ? instrument().phase() : wanted, json);
     }
 
     final int tellPhase(Tradable before, TradingPhase now, JsonFields json) {

@@ -149,16 +149,10 @@ final class ReconcileCommand extends DeskCommand {
             print(new JsonFields()
                     .put("dryRun", isDry)
                     .put("reconciled", isDone)
-                    .put(
-                            "transfers",
-                            result.lost().stream().map(ReconcileCommand::json).toList())
+                    .each("transfers", result.lost(), ReconcileCommand::json)
                     .put("released", result.released())
                     .put("held", result.held())
-                    .put(
-                            "differences",
-                            result.differences().stream()
-                                    .map(ReconcileCommand::json)
-                                    .toList())
+                    .each("differences", result.differences(), ReconcileCommand::json)
                     .put("notes", result.notes())
                     .put("problems", result.problems()));
         } else {

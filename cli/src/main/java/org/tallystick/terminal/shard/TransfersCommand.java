@@ -71,7 +71,7 @@ final class TransfersCommand extends DeskCommand {
                 .toList();
         if (isJson()) {
             print(new JsonFields()
-                    .put("transfers", rows.stream().map(TransfersCommand::json).toList())
+                    .each("transfers", rows, TransfersCommand::json)
                     .put("problems", troubles)
                     .put("addsUp", troubles.isEmpty()));
         } else {
@@ -116,9 +116,7 @@ final class TransfersCommand extends DeskCommand {
                 && Stream.of(from, to).map(TransferAudit::holdOf).anyMatch(before.problems()::contains);
         boolean isReset = isHeld ? listLost(from, to) : audit.reset(from, to);
         if (isJson()) {
-            return print(new JsonFields()
-                    .put("reset", isReset)
-                    .put("transfers", wrong.stream().map(TransfersCommand::json).toList()));
+            return print(new JsonFields().put("reset", isReset).each("transfers", wrong, TransfersCommand::json));
         }
         if (!isReset) {
             return print("shard " + from + " and shard " + to + " agree on their transfers"

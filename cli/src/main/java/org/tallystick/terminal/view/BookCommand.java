@@ -23,18 +23,16 @@ import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.types.Topic;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.PlainWriter;
+import org.tallystick.terminal.desk.AboutInstrument;
 import org.tallystick.terminal.desk.BasisAdvice;
 import org.tallystick.terminal.desk.CommandFailure;
-import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.PastEvents;
 import org.tallystick.terminal.desk.PublicDesk;
-import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.Wording;
 import org.tallystick.terminal.log.PurgedEventsOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code tally book}. */
 @Command(
@@ -44,7 +42,7 @@ import picocli.CommandLine.Parameters;
             "Into a pipe or file, or as JSON, it prints the book once. At a binary gateway it needs no key."
         },
         footer = {"  tally book ABC", "  tally book ABC --once --depth 5", "  tally book ABC --json --follow"})
-public final class BookCommand extends DeskCommand {
+public final class BookCommand extends AboutInstrument {
     private static final long FRAME_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** A running exchange has an event every second. */
@@ -55,9 +53,6 @@ public final class BookCommand extends DeskCommand {
 
     /** As many as {@link ReplicaBook#lastTrades} has. */
     private static final int KEPT_TRADES = 256;
-
-    @Parameters(paramLabel = "SYMBOL", description = "The instrument.")
-    private String symbol;
 
     @Option(names = "--once", description = "Print the book and exit.")
     private boolean isOnce;
@@ -85,11 +80,6 @@ public final class BookCommand extends DeskCommand {
 
     /** Null with a key. */
     private PublicDesk publicDesk;
-
-    @Override
-    protected ShardScope scope() {
-        return ShardScope.ofSymbol(symbol);
-    }
 
     @Override
     protected int run() throws IOException {
@@ -123,7 +113,7 @@ public final class BookCommand extends DeskCommand {
             }
             return;
         }
-        instrument = directory().instrument(symbol);
+        instrument = instrument();
         participantId = directory().self().id();
         desk().read(feed, err());
         BasisAdvice advice = BasisAdvice.of(feed.ledger().instrument(instrument.id()), feed.book(symbol));

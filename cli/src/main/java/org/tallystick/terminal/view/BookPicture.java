@@ -125,12 +125,10 @@ record BookPicture(
                 .put("volume", quantityText(volume))
                 .put("spread", spread())
                 .put("indicative", indicative.json(instrument))
-                .put("bids", bids.stream().map(this::json).toList())
-                .put("asks", asks.stream().map(this::json).toList())
-                .put("trades", trades.stream().map(this::json).toList())
-                .put(
-                        "ownOrdersOutside",
-                        ownOutside.stream().map(ReportFormatter::number).toList())
+                .each("bids", bids, this::json)
+                .each("asks", asks, this::json)
+                .each("trades", trades, this::json)
+                .each("ownOrdersOutside", ownOutside, ReportFormatter::number)
                 .optional("mark", mark)
                 .optional("index", index)
                 .optional("bands", json(bands))
@@ -152,9 +150,7 @@ record BookPicture(
                 .put("quantity", quantityText(level.quantity))
                 .put("orders", level.orders)
                 .put("own", quantityText(level.own))
-                .put(
-                        "ownOrders",
-                        level.ownOrders.stream().map(ReportFormatter::number).toList());
+                .each("ownOrders", level.ownOrders, ReportFormatter::number);
     }
 
     private JsonFields json(Print trade) {

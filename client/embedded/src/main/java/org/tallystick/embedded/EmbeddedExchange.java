@@ -15,11 +15,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.tallystick.base.JvmFlags;
 import org.tallystick.client.ConnectionConfig;
-import org.tallystick.client.ConnectionListener;
-import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig;
-import org.tallystick.client.EventStreamReader;
-import org.tallystick.client.ExchangeConnection;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.Takeovers;
@@ -93,18 +89,6 @@ public final class EmbeddedExchange implements ExchangeEndpoint, AutoCloseable {
     }
 
     /**
-     * Connects as a participant.
-     *
-     * @param principal name of the participant, may be empty
-     * @param listener  hears what concerns no session
-     * @return the connection
-     */
-    @Override
-    public ExchangeConnection connect(String principal, ConnectionListener listener) {
-        return ExchangeEndpoint.super.connect(principal, listener);
-    }
-
-    /**
      * The bootstrap key of this exchange, made in its folder on first use. It has all roles and acts for any participant:
      * {@code withKey(developmentKey())} is the endpoint that registers other keys.
      *
@@ -124,17 +108,6 @@ public final class EmbeddedExchange implements ExchangeEndpoint, AutoCloseable {
                 .egressStreamId(nextStreamId.getAndIncrement())
                 .timeout(TIMEOUT)
                 .idle(idleStrategy());
-    }
-
-    /**
-     * Reads the event stream from its beginning.
-     *
-     * @param handler takes the events
-     * @return the reader
-     */
-    @Override
-    public EventStreamReader events(EventHandler handler) {
-        return new EventStreamReader(eventStreamConfig(), handler).takeovers(takeovers);
     }
 
     /**

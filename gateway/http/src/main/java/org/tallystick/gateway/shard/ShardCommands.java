@@ -26,7 +26,7 @@ record ShardCommands(ShardDirectory directory, ShardReplies replies) {
                 .filter(slot -> !idsOf(slot, ids).isEmpty())
                 .toList();
         CompletableFuture<List<ShardReply>> each = named.isEmpty()
-                ? replies.ask(directory.all, call, ShardReplies.Change.NONE)
+                ? replies.ask(directory.all, call)
                 : replies.ask(
                         named,
                         call,

@@ -61,8 +61,7 @@ final class ShardDefinitions {
                             } catch (ShardException e) {
                                 return CompletableFuture.failedFuture(refusal(e, known, NEW_SYMBOL, symbol));
                             }
-                            return replies.ask(slot, call, ShardReplies.Change.NONE)
-                                    .thenApply(reply -> ShardReplies.alone(reply, call));
+                            return replies.alone(slot, call);
                         })));
     }
 
@@ -120,7 +119,7 @@ final class ShardDefinitions {
                 })
                 .thenApply(reply -> {
                     target.refresh();
-                    return ShardReplies.alone(reply, call);
+                    return reply.alone(call);
                 });
     }
 
@@ -128,8 +127,7 @@ final class ShardDefinitions {
     private CompletableFuture<Object> define(Call call, ShardSlot named, ShardNames known, int triedId) {
         ShardSlot first = named == null ? directory.all.get(0) : named;
         if (call.param(SYMBOL) == null || call.param(DECIMALS) == null) {
-            return replies.ask(first, call, ShardReplies.Change.NONE)
-                    .thenApply(reply -> ShardReplies.alone(reply, call));
+            return replies.alone(first, call);
         }
         ShardRules rules = known.rules(named);
         Definition wanted =
@@ -154,7 +152,7 @@ final class ShardDefinitions {
                         return read(call).thenCompose(now -> define(call, named, now, id));
                     }
                     if (named != null || isNew && !reply.isGood()) {
-                        return CompletableFuture.completedFuture(ShardReplies.alone(reply, call));
+                        return CompletableFuture.completedFuture(reply.alone(call));
                     }
                     return ShardReplies.all(directory.all.stream()
                                     .map(slot -> slot.equals(first)

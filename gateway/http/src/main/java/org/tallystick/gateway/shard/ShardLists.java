@@ -126,7 +126,7 @@ record ShardLists(ShardDirectory directory, ShardReplies replies) {
         ArrayNode rows = ApiJson.array();
         for (ShardReply reply : parts.all) {
             if (reply.isGood()) {
-                rows.addAll(ShardReplies.mark(reply.json(), reply.shard()));
+                rows.addAll(reply.mark(reply.json()));
             } else if (call.route().scope() == Scope.INSTRUMENTS) {
                 reply.slot()
                         .definitions()
@@ -148,8 +148,7 @@ record ShardLists(ShardDirectory directory, ShardReplies replies) {
             entry.remove(NEXT);
             for (Map.Entry<String, JsonNode> field : reply.json().properties()) {
                 if (field.getValue().isArray()) {
-                    answer.withArrayProperty(field.getKey())
-                            .addAll(ShardReplies.mark(entry.remove(field.getKey()), reply.shard()));
+                    answer.withArrayProperty(field.getKey()).addAll(reply.mark(entry.remove(field.getKey())));
                 } else if (field.getValue().isBoolean()) {
                     boolean isSoFar = answer.path(field.getKey()).asBoolean(parts.missing.isEmpty());
                     answer.put(field.getKey(), isSoFar && field.getValue().asBoolean());
@@ -174,7 +173,7 @@ record ShardLists(ShardDirectory directory, ShardReplies replies) {
                     boolean hasMore = false;
                     for (ShardReply reply : parts.good) {
                         hasMore |= rows.size() + reply.json().size() > limit || reply.header(NEXT_HEADER) != null;
-                        ShardReplies.mark(reply.json(), reply.shard())
+                        reply.mark(reply.json())
                                 .valueStream()
                                 .limit(limit - rows.size())
                                 .forEach(rows::add);

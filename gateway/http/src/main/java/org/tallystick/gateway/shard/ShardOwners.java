@@ -26,9 +26,9 @@ record ShardOwners(ShardDirectory directory, ShardReplies replies) {
                 })
                 .thenCompose(reply -> {
                     if (named != null || !reply.isGood()) {
-                        return CompletableFuture.completedFuture(ShardReplies.alone(reply, call));
+                        return CompletableFuture.completedFuture(reply.alone(call));
                     }
-                    return replies.ask(directory.all.subList(1, directory.all.size()), call, ShardReplies.Change.NONE)
+                    return replies.ask(directory.all.subList(1, directory.all.size()), call)
                             .thenApply(others -> merge(call, reply, others));
                 });
     }
@@ -71,7 +71,7 @@ record ShardOwners(ShardDirectory directory, ShardReplies replies) {
     CompletableFuture<Object> close(Call call) {
         ShardPlan plan = ShardPlan.of(call);
         plan.isCheck = true;
-        return replies.ask(directory.all, call, ShardReplies.Change.NONE).thenCompose(checks -> {
+        return replies.ask(directory.all, call).thenCompose(checks -> {
             List<ShardSlot> ready = checks.stream()
                     .filter(ShardReply::isGood)
                     .map(ShardReply::slot)
@@ -92,7 +92,7 @@ record ShardOwners(ShardDirectory directory, ShardReplies replies) {
                 throw error;
             }
             plan.isCheck = false;
-            return replies.ask(ready, call, ShardReplies.Change.NONE).thenApply(all -> ShardCommands.merge(call, all));
+            return replies.ask(ready, call).thenApply(all -> ShardCommands.merge(call, all));
         });
     }
 }

@@ -1,8 +1,6 @@
 package org.tallystick.gateway.shard;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -98,6 +96,15 @@ record ShardReplies(ShardDirectory directory, Consumer<String> log) {
         return all(slots.stream().map(slot -> ask(slot, call, change)).toList());
     }
 
+    CompletableFuture<List<ShardReply>> ask(List<ShardSlot> slots, Call call) {
+        return ask(slots, call, Change.NONE);
+    }
+
+    /** Lets one shard answer the whole request. */
+    CompletableFuture<Object> alone(ShardSlot slot, Call call) {
+        return ask(slot, call, Change.NONE).thenApply(reply -> reply.alone(call));
+    }
+
     static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> futures) {
         return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
                 .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
@@ -129,11 +136,7 @@ record ShardReplies(ShardDirectory directory, Consumer<String> log) {
                         .orElseGet(() -> mostTelling(replies))));
         return first.thenApplyAsync(
                 reply -> {
-                    reply.passHeaders(call);
-                    if (!reply.isGood()) {
-                        throw reply.refusal();
-                    }
-                    call.admit(reply.call().caller());
+                    call.admit(reply.checkedFor(call).call().caller());
                     return reply;
                 },
                 call.executor());
@@ -177,28 +180,5 @@ record ShardReplies(ShardDirectory directory, Consumer<String> log) {
             }
         }
         return results;
-    }
-
-    /** {@return the answer of one shard as that of the whole request} It and its rows name the shard. */
-    static Object alone(ShardReply reply, Call call) {
-        reply.passHeaders(call);
-        if (!reply.isGood()) {
-            throw reply.refusal();
-        }
-        if (reply.answer() instanceof JsonNode json) {
-            boolean hasRows = json.isArray() || call.route().scope().isList();
-            (json.isArray() ? Stream.of(json) : json.valueStream())
-                    .filter(list -> hasRows && list.isArray())
-                    .forEach(list -> mark(list, reply.shard()));
-            if (json instanceof ObjectNode object) {
-                object.put(ShardDirectory.SHARD, reply.shard());
-            }
-        }
-        return reply.answer();
-    }
-
-    static ArrayNode mark(JsonNode rows, int shard) {
-        rows.forEach(row -> ((ObjectNode) row).put(ShardDirectory.SHARD, shard));
-        return (ArrayNode) rows;
     }
 }

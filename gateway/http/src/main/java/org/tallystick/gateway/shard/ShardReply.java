@@ -1,7 +1,9 @@
 package org.tallystick.gateway.shard;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.stream.Stream;
 import org.tallystick.gateway.http.ApiException;
 import org.tallystick.gateway.http.ApiJson;
 import org.tallystick.gateway.http.Call;
@@ -53,6 +55,35 @@ record ShardReply(ShardSlot slot, Call call, Object answer, ApiException error) 
                     .filter(header -> !header.is(HistoryLoss.HEADER) && !header.is(TakeoverHeader.NAME))
                     .forEach(whole.response().getHeaders()::put);
         }
+    }
+
+    /** Passes the headers to the whole request's response, and returns this reply. Throws the reply's error, if any. */
+    ShardReply checkedFor(Call whole) {
+        passHeaders(whole);
+        if (!isGood()) {
+            throw refusal();
+        }
+        return this;
+    }
+
+    /** The reply as the response to the whole request. The response and its rows name the shard. */
+    Object alone(Call whole) {
+        if (checkedFor(whole).answer instanceof JsonNode json) {
+            boolean hasRows = json.isArray() || whole.route().scope().isList();
+            (json.isArray() ? Stream.of(json) : json.valueStream())
+                    .filter(list -> hasRows && list.isArray())
+                    .forEach(this::mark);
+            if (json instanceof ObjectNode object) {
+                object.put(ShardDirectory.SHARD, shard());
+            }
+        }
+        return answer;
+    }
+
+    /** Adds the shard's number to each row. */
+    ArrayNode mark(JsonNode rows) {
+        rows.forEach(row -> ((ObjectNode) row).put(ShardDirectory.SHARD, shard()));
+        return (ArrayNode) rows;
     }
 
     /** Its entry in the {@code shards} of a response. */

@@ -154,16 +154,19 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
                         ? logOut(call)
                         : replies.admitAnywhere(call)
                                 .thenCompose(replies::answer)
-                                .thenApply(reply -> unmarked(reply, call));
+                                .thenApply(reply -> reply.checkedFor(call).answer());
             case BATCH ->
                 replies.admitAnywhere(call).thenCompose(reply -> messages(reply).batch(call));
             case SOCKET -> replies.admitAnywhere(call).thenApply(reply -> upgrade(call, messages(reply)));
             case NEW_ASSET -> definitions.defineInstrument(call);
             case NEW_CURRENCY -> definitions.defineCurrency(call);
             case NEW_OWNER -> owners.create(call);
-            case QUOTES -> new ShardQuotes(directory, replies).shardOf(call).thenCompose(slot -> alone(slot, call));
+            case QUOTES ->
+                new ShardQuotes(directory, replies).shardOf(call).thenCompose(slot -> replies.alone(slot, call));
             default ->
-                directory.narrow(call).thenCompose(slot -> slot == null ? unnamed(scope, call) : alone(slot, call));
+                directory
+                        .narrow(call)
+                        .thenCompose(slot -> slot == null ? unnamed(scope, call) : replies.alone(slot, call));
         };
     }
 
@@ -172,22 +175,15 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
      * but is not an error.
      */
     private CompletableFuture<Object> logOut(Call call) {
-        return replies.ask(directory.all, call, ShardReplies.Change.NONE).thenApply(all -> {
-            ObjectNode answer = (ObjectNode) unmarked(ShardReplies.firstGood(all), call);
+        return replies.ask(directory.all, call).thenApply(all -> {
+            ObjectNode answer =
+                    (ObjectNode) ShardReplies.firstGood(all).checkedFor(call).answer();
             all.stream()
                     .filter(reply -> !reply.isGood())
                     .forEach(reply ->
                             answer.withArrayProperty(ShardReplies.MISSING).add(reply.shard()));
             return answer;
         });
-    }
-
-    private static Object unmarked(ShardReply reply, Call call) {
-        reply.passHeaders(call);
-        if (!reply.isGood()) {
-            throw reply.refusal();
-        }
-        return reply.answer();
     }
 
     private CompletableFuture<Object> unnamed(Scope scope, Call call) {
@@ -200,18 +196,14 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
             case CLIENT_ID ->
                 replies.admitAnywhere(call)
                         .thenCompose(reply -> orders.holderOf(call))
-                        .thenCompose(slot -> alone(slot, call));
+                        .thenCompose(slot -> replies.alone(slot, call));
             case FIRST ->
-                replies.ask(directory.all, call, ShardReplies.Change.NONE)
-                        .thenApply(all -> ShardReplies.alone(ShardReplies.firstGood(all), call));
+                replies.ask(directory.all, call)
+                        .thenApply(all -> ShardReplies.firstGood(all).alone(call));
             case CLOSURE -> owners.close(call);
             case ALL -> commands.toAll(call);
             default -> lists.merge(scope, call);
         };
-    }
-
-    private CompletableFuture<Object> alone(ShardSlot slot, Call call) {
-        return replies.ask(slot, call, ShardReplies.Change.NONE).thenApply(reply -> ShardReplies.alone(reply, call));
     }
 
     private OrderMessages messages(ShardReply admitted) {
