@@ -157,6 +157,10 @@ final class AnswerRouter {
         }
         SessionDialog dialog = sessions.bySessionId(messageReject.sessionId());
         if (dialog == null) {
+            if (messageReject.reason() == RejectReason.UNKNOWN_TEMPLATE) {
+                // An older release cannot read whose message it was.
+                sessions.forEach(each -> each.onUnknownTemplate(messageReject.refTemplateId()));
+            }
             listener.onConnectionMessageReject(messageReject);
         } else {
             dialog.onMessageReject(messageReject);

@@ -560,6 +560,15 @@ final class SessionDialog {
         }
     }
 
+    /** The exchange does not know messages of this template, of whichever session. */
+    void onUnknownTemplate(int templateId) {
+        for (long seq = unacknowledged.firstSeq(); seq < unacknowledged.nextSeq(); seq++) {
+            if (unacknowledged.orders(seq).templateId() == templateId) {
+                onUnsupported(seq);
+            }
+        }
+    }
+
     /** It is given up on a new attachment: a copy that is still on its way could arrive after an upgrade. */
     private void onUnsupported(long seq) {
         if (unacknowledged.markUnsupported(seq) && state == State.ESTABLISHED) {

@@ -16,6 +16,10 @@ import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.bundle.BundleReader;
 import org.tallystick.codecs.bundle.BundleWriter;
+import org.tallystick.codecs.entry.MessageHeaderDecoder;
+import org.tallystick.codecs.entry.MessageRejectDecoder;
+import org.tallystick.codecs.entry.MessageRejectEncoder;
+import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.engine.EgressSink;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.FrameSink;
@@ -50,6 +54,7 @@ final class LossyExchange implements ClusterLink, EgressSink {
     private boolean hasLeader = true;
     private boolean isListening;
     private boolean isDropping;
+    private boolean isOlderRelease;
     private long connectionId;
     private long position;
     private long nowNs;
@@ -73,6 +78,11 @@ final class LossyExchange implements ClusterLink, EgressSink {
     /** Share of the messages that are lost from now on, in either direction. */
     void loss(double share) {
         loss = share;
+    }
+
+    /** Answers messages of newer rules as a release does that cannot read them. */
+    void answerAsOlderRelease() {
+        isOlderRelease = true;
     }
 
     /** The one node states that it knows the newest rules. */
@@ -227,6 +237,19 @@ final class LossyExchange implements ClusterLink, EgressSink {
     @Override
     public void onReply(long toConnection, DirectBuffer buffer, int offset, int length) {
         UnsafeBuffer reply = new UnsafeBuffer(bytes(buffer, offset, length));
+        MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(reply, 0);
+        if (isOlderRelease
+                && header.templateId() == MessageRejectDecoder.TEMPLATE_ID
+                && new MessageRejectDecoder()
+                                .wrapAndApplyHeader(reply, 0, header)
+                                .reason()
+                        == RejectReason.UNSUPPORTED_RULES) {
+            new MessageRejectEncoder()
+                    .wrap(reply, MessageHeaderDecoder.ENCODED_LENGTH)
+                    .clientSeq(MessageRejectEncoder.clientSeqNullValue())
+                    .sessionId(MessageRejectEncoder.sessionIdNullValue())
+                    .reason(RejectReason.UNKNOWN_TEMPLATE);
+        }
         flushReports();
         send(toConnection, reply, 0, length);
     }

@@ -93,6 +93,9 @@ class LossyExchangeTest {
             rulesVersion = List.of(2, 1, 1, 3, 3).get((int) (seed % 5));
             isUpgraded = seed % 5 == 1;
             exchange = new LossyExchange(frames::onFrame, random);
+            if (seed % 2 == 0) {
+                exchange.answerAsOlderRelease();
+            }
             connection = new ExchangeConnection(
                     exchange::listen, Duration.ofSeconds(10), NoOpIdleStrategy.INSTANCE, () -> nowNs, this);
         }

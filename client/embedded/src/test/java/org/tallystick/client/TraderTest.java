@@ -284,6 +284,7 @@ class TraderTest {
         assertTrue(assertThrows(TradingException.class, () -> Trader.connect(old, DESK))
                 .getMessage()
                 .contains("tally cluster upgrade"));
+        old.exchange.answerAsOlderRelease();
         assertEquals(
                 RejectReason.UNSUPPORTED_RULES,
                 assertThrows(TradingException.class, () -> Trader.connect(old, DESK))
