@@ -18,6 +18,7 @@ import org.tallystick.perf.cluster.ThroughputBenchmark;
 import org.tallystick.perf.cluster.Topology;
 import org.tallystick.perf.mix.MixChoice;
 import org.tallystick.perf.remote.RemoteBenchmark;
+import org.tallystick.perf.remote.RemoteRounds;
 import org.tallystick.perf.remote.RemoteTarget;
 import org.tallystick.perf.rig.BenchRun;
 import org.tallystick.perf.rig.Benchmark;
@@ -59,7 +60,7 @@ final class RigCommands {
 
         @Override
         Benchmark remote(RemoteTarget target) {
-            return RemoteBenchmark.rtt(target, options.remoteTerms());
+            return new RemoteBenchmark(target, options.remoteTerms(), RemoteRounds::rtt);
         }
 
         @Override
@@ -95,7 +96,7 @@ final class RigCommands {
         @Override
         Benchmark remote(RemoteTarget target) {
             refuseRate();
-            return RemoteBenchmark.throughput(target, options.remoteTerms());
+            return new RemoteBenchmark(target, options.remoteTerms(), RemoteRounds::throughput);
         }
 
         @Override
@@ -140,7 +141,7 @@ final class RigCommands {
         Benchmark remote(RemoteTarget target) {
             refuseRate();
             checkRising("--rates", rates);
-            return RemoteBenchmark.knee(target, options.remoteTerms(), rates);
+            return new RemoteBenchmark(target, options.remoteTerms(), rounds -> rounds.knee(rates));
         }
 
         @Override

@@ -19,7 +19,8 @@ import org.tallystick.perf.rig.Schedule;
 
 /**
  * A participant that sends orders at a rate, as far as its window lets it. Every second one fills the one before. It has
- * its own connection and media driver, and drives both from the thread that runs it.
+ * its own connection and media driver, and drives both from the thread that runs it. Its round trips are not timed, so
+ * it is no client of the rig.
  */
 final class Flooder implements Agent, SessionListener, AutoCloseable {
     static final String NAME = "FLOOD";

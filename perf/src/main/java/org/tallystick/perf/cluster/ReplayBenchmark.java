@@ -32,7 +32,7 @@ public record ReplayBenchmark(MixChoice mix, long commands, int rounds) implemen
         ReplayResult.Hashes hashes = null;
         for (int round = 0; round <= rounds; round++) {
             listener.onProgress("replaying", "rounds", round, rounds + 1L);
-            ReplayResult result = replay(node);
+            ReplayResult result = replay(node, PLAN);
             List<String> doubts = doubts(result, hashes);
             if (!doubts.isEmpty()) {
                 notes.doubt(doubts);
@@ -58,9 +58,9 @@ public record ReplayBenchmark(MixChoice mix, long commands, int rounds) implemen
         }
     }
 
-    private static ReplayResult replay(Path node) throws IOException {
+    static ReplayResult replay(Path node, ReplayPlan plan) throws IOException {
         try (NodeFolder files = NodeFolder.open(node)) {
-            return new ReplayRun(files, PLAN, JobProgress.NONE).run();
+            return new ReplayRun(files, plan, JobProgress.NONE).run();
         }
     }
 

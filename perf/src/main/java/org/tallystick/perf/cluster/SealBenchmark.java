@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import org.tallystick.archive.replay.ReplayPlan;
 import org.tallystick.archive.replay.ReplayResult;
-import org.tallystick.archive.replay.ReplayRun;
 import org.tallystick.archive.seal.SealSource;
 import org.tallystick.archive.seal.SealTerms;
 import org.tallystick.archive.seal.SealWriter;
@@ -33,7 +32,7 @@ public record SealBenchmark(MixChoice mix, long commands, int rounds) implements
         for (int round = 0; round <= rounds; round++) {
             listener.onProgress("replaying and sealing", "rounds", round, rounds + 1L);
             long beganNs = System.nanoTime();
-            ReplayResult replay = replay(node);
+            ReplayResult replay = ReplayBenchmark.replay(node, ReplayPlan.all());
             long replayedNs = System.nanoTime();
             long events = seal(node, folder.resolve("seal-" + round));
             long sealedNs = System.nanoTime();
@@ -49,12 +48,6 @@ public record SealBenchmark(MixChoice mix, long commands, int rounds) implements
                 notes.figure("events sealed a second", "1/s").add(events / sealSeconds);
                 notes.gain("sealing to replay", "ratio").add(replaySeconds / sealSeconds);
             }
-        }
-    }
-
-    private static ReplayResult replay(Path node) throws IOException {
-        try (NodeFolder files = NodeFolder.open(node)) {
-            return new ReplayRun(files, ReplayPlan.all(), JobProgress.NONE).run();
         }
     }
 

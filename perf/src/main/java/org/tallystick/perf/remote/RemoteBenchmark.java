@@ -2,7 +2,6 @@ package org.tallystick.perf.remote;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.SessionConfig;
 import org.tallystick.client.access.AccessRefusedException;
@@ -19,35 +18,12 @@ import org.tallystick.perf.rig.Benchmark;
  * Measures an exchange that already runs: checks that it may trade, runs the rounds, and cancels its orders. A run that
  * something has spoiled throws, and leaves no figure. Of the {@link RigTerms}, only those of the client count.
  */
-public final class RemoteBenchmark implements Benchmark {
-    private final RemoteTarget target;
-    private final RigTerms terms;
-    private final Measurement measurement;
+public record RemoteBenchmark(RemoteTarget target, RigTerms terms, Measurement measurement) implements Benchmark {
 
+    /** What is measured once the checks have passed. */
     @FunctionalInterface
-    private interface Measurement {
+    public interface Measurement {
         void take(RemoteRounds rounds) throws IOException;
-    }
-
-    private RemoteBenchmark(RemoteTarget target, RigTerms terms, Measurement measurement) {
-        this.target = target;
-        this.terms = terms;
-        this.measurement = measurement;
-    }
-
-    /** Round trips at a steady rate. */
-    public static Benchmark rtt(RemoteTarget target, RigTerms terms) {
-        return new RemoteBenchmark(target, terms, RemoteRounds::rtt);
-    }
-
-    /** The most messages per second. */
-    public static Benchmark throughput(RemoteTarget target, RigTerms terms) {
-        return new RemoteBenchmark(target, terms, RemoteRounds::throughput);
-    }
-
-    /** The highest of these rising rates that the exchange keeps up with. */
-    public static Benchmark knee(RemoteTarget target, RigTerms terms, List<Long> rates) {
-        return new RemoteBenchmark(target, terms, rounds -> rounds.knee(rates));
     }
 
     @Override

@@ -16,7 +16,7 @@ import org.tallystick.perf.rig.Round;
 import org.tallystick.perf.rig.RoundResult;
 
 /** Measures the rounds of one run against a running exchange. */
-record RemoteRounds(
+public record RemoteRounds(
         RemoteConnection connection,
         RemotePeer peer,
         RigTerms terms,
@@ -24,7 +24,8 @@ record RemoteRounds(
         BenchNotes notes,
         Benchmark.Listener listener) {
 
-    void rtt() throws IOException {
+    /** Round trips at a steady rate. */
+    public void rtt() throws IOException {
         for (int round = 1; round <= terms.rounds(); round++) {
             RoundResult result = atRate(round, terms.ratePerSecond());
             if (result.isGood()) {
@@ -33,7 +34,8 @@ record RemoteRounds(
         }
     }
 
-    void throughput() throws IOException {
+    /** The most messages per second. */
+    public void throughput() throws IOException {
         Round fullLoad = terms.round().rate(0);
         if (!terms.warmUp().isZero()) {
             LoadDriver.atFullLoad(peer, connection.idle, fullLoad.lasting(Duration.ZERO, terms.warmUp()), maxInFlight);
@@ -47,7 +49,8 @@ record RemoteRounds(
         }
     }
 
-    void knee(List<Long> rates) throws IOException {
+    /** The highest of these rising rates that the exchange keeps up with. */
+    public void knee(List<Long> rates) throws IOException {
         for (int round = 1; round <= terms.rounds(); round++) {
             int number = round;
             KneeBenchmark.climb(BenchRun.EXCHANGE, rates, notes, rate -> atRate(number, rate));

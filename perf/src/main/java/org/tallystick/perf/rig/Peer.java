@@ -1,8 +1,9 @@
 package org.tallystick.perf.rig;
 
 /**
- * The client of what is measured: takes numbered messages and hears an answer to each. It has no thread of its own; one thread at a time calls it. Each wire protocol has one: {@link SessionPeer} for the exchange's own, and
- * one each for FIX, HTTP, the echo, the floor and the bare relay.
+ * The client of what is measured: takes numbered messages and hears an answer to each. It has no thread of its own; one
+ * thread at a time calls it. Each wire protocol has one: {@link SessionPeer} for the exchange's own, and one each for FIX,
+ * HTTP, the echo, the floor and the bare relay.
  */
 public interface Peer extends AutoCloseable {
     /** Begins a round of {@code count} messages, 0 where that is not known; nothing may be under way. */

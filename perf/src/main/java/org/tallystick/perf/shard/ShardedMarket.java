@@ -113,7 +113,10 @@ final class ShardedMarket implements AutoCloseable {
         CloseHelper.closeAll(clusters);
     }
 
-    /** A buy in each instrument, then a sell in each, and so on; a new order goes when an earlier one is filled. */
+    /**
+     * A buy in each instrument, then a sell in each, and so on; a new order goes when an earlier one is filled.
+     * Only the CPU time of a {@link Router} is of interest, so the rig's sessions and histograms are not used.
+     */
     private static final class Load implements TraderListener {
         private final int orders;
         private final int inFlight;

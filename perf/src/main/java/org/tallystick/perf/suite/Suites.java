@@ -23,7 +23,7 @@ public final class Suites {
             failover-3-disk 20 bench failover --nodes 3 --durability disk --runs 1
             """;
 
-    /** Nodes and engine, without gateways. On two cores a follower may wait for its turn for longer than the default heartbeat timeout. */
+    /** On two cores a follower may wait for its turn for longer than the default heartbeat timeout. */
     private static final String FULL = """
             defaults 270 bench defaults --rounds 6
             rtt-3 300 bench rtt --nodes 3 --rate 10000 --rounds 9 --seconds 5 --warm-up 1 --heartbeat 1s
