@@ -27,6 +27,10 @@
       <artifactId>tallystick-metrics</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.github.albfernandez</groupId>
+      <artifactId>juniversalchardet</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.aeron</groupId>
       <artifactId>aeron-cluster</artifactId>
     </dependency>

@@ -39,7 +39,7 @@ class ModuleArrowsTest {
                     "cluster-node/node",
                     "node",
                     "metrics codecs engine",
-                    "io.aeron ch.qos.logback.core com.sun.net.httpserver com.sun.management"),
+                    "io.aeron org.mozilla.universalchardet ch.qos.logback.core com.sun.net.httpserver com.sun.management"),
             new Arrows("client/api", "client-api", "codecs", "io.aeron"),
             new Arrows("client/admin", "admin", "codecs client-api", ""),
             new Arrows("client/embedded", "embedded", "codecs engine node client-api", "io.aeron"),

@@ -2,6 +2,7 @@ package org.tallystick.flow;
 
 import com.github.luben.zstd.ZstdInputStream;
 import java.io.BufferedInputStream;
+import java.io.CharConversionException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,7 +40,9 @@ enum Compression {
     }
 
     static Compression of(BufferedInputStream in) throws IOException {
-        byte[] start = TextEncoding.peek(in, 4);
+        in.mark(4);
+        byte[] start = in.readNBytes(4);
+        in.reset();
         int first = start.length < 4
                 ? 0
                 : (start[0] & 0xFF) << 24 | (start[1] & 0xFF) << 16 | (start[2] & 0xFF) << 8 | start[3] & 0xFF;
@@ -132,6 +135,9 @@ enum Compression {
     /** Why a file cannot be read, in words for those who made or fetched it. */
     static String problem(IOException e) {
         String message = String.valueOf(e.getMessage());
+        if (e instanceof CharConversionException) {
+            return message;
+        }
         boolean isCutOff = e instanceof EOFException
                 || message.contains("Truncated source")
                 || message.contains("Unexpected end")

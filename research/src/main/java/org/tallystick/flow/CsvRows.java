@@ -187,7 +187,7 @@ public final class CsvRows implements AutoCloseable {
     }
 
     private String firstLine() {
-        return TextEncoding.decode(rows.buffer, 0, Math.min(rows.limit, RowSplitter.MAX_ROW_LENGTH))
+        return Utf8.text(rows.buffer, 0, Math.min(rows.limit, RowSplitter.MAX_ROW_LENGTH))
                 .lines()
                 .filter(text -> !text.isBlank())
                 .findFirst()
@@ -231,10 +231,8 @@ public final class CsvRows implements AutoCloseable {
     /** Empty fields at the end of the first row of data; to be asked before that is read. */
     public int emptyAtEnd() {
         int end = Math.min(rows.limit, start.end() + RowSplitter.MAX_ROW_LENGTH);
-        String line = TextEncoding.decode(rows.buffer, start.end(), end)
-                .lines()
-                .findFirst()
-                .orElse("");
+        String line =
+                Utf8.text(rows.buffer, start.end(), end).lines().findFirst().orElse("");
         List<String> fields = TableStart.fields(line, start.separator());
         Collections.reverse(fields);
         return (int) fields.stream().takeWhile(String::isEmpty).count();
@@ -320,7 +318,7 @@ public final class CsvRows implements AutoCloseable {
     }
 
     public String text(int column) {
-        return TextEncoding.decode(rows.buffer, rows.starts[column], rows.ends[column]);
+        return Utf8.text(rows.buffer, rows.starts[column], rows.ends[column]);
     }
 
     /** A text that a user chose, without the apostrophe of {@link CsvText}. */
@@ -482,7 +480,7 @@ public final class CsvRows implements AutoCloseable {
 
     /** How the file is written, for people. */
     public String form() {
-        return rows.file.compression().text() + rows.file.encoding().text() + ", " + start.separatorText() + ", "
+        return rows.file.compression().text() + rows.file.encoding() + ", " + start.separatorText() + ", "
                 + numbers.text() + times.text();
     }
 

@@ -56,7 +56,7 @@ public enum NumberForm {
         if (separator == ',' && IntStream.range(from, end).noneMatch(i -> table[i] == '"')) {
             return POINT;
         }
-        String rows = TextEncoding.decode(table, from, end);
+        String rows = Utf8.text(table, from, end);
         for (String line : (Iterable<String>) rows.lines().limit(ROWS)::iterator) {
             List<String> fields = TableStart.fields(line, separator);
             for (String field : fields) {

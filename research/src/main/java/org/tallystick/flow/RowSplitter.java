@@ -100,7 +100,7 @@ final class RowSplitter implements AutoCloseable {
     private boolean isHeader() {
         for (int field = 0; field < columnOfField.length; field++) {
             int column = columnOfField[field];
-            String text = TextEncoding.decode(buffer, starts[column], ends[column]);
+            String text = Utf8.text(buffer, starts[column], ends[column]);
             if (column < starts.length - 1 && !TableStart.key(text).equals(TableStart.key(names.get(field)))) {
                 return false;
             }
@@ -110,8 +110,7 @@ final class RowSplitter implements AutoCloseable {
 
     /** The lines behind the current row, as far as the next ones are at hand. */
     Stream<String> linesAhead() {
-        return TextEncoding.decode(buffer, position, Math.min(limit, position + LOOK))
-                .lines();
+        return Utf8.text(buffer, position, Math.min(limit, position + LOOK)).lines();
     }
 
     /** Bytes of the file on disk up to the current row; of a compressed file in proportion. */

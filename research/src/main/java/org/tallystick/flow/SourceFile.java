@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.agrona.CloseHelper;
+import org.tallystick.node.storage.TextInput;
 
 /** Reads a file from its beginning to its end, plain or compressed, which its content shows and not its name. */
 public final class SourceFile implements AutoCloseable {
@@ -20,8 +21,8 @@ public final class SourceFile implements AutoCloseable {
     private final FileChannel channel;
     private final long length;
     private final Compression compression;
-    private BufferedInputStream in;
-    private TextEncoding encoding;
+    private InputStream in;
+    private TextInput text;
     private long unpacked;
     private boolean isAtEnd;
     private IOException failure;
@@ -76,8 +77,8 @@ public final class SourceFile implements AutoCloseable {
         SourceFile file = open(path);
         try {
             UnsuitableFileException.check(file.in);
-            file.encoding = TextEncoding.of(file.in);
-            file.in = file.encoding.asUtf8(file.in);
+            file.text = new TextInput(file.in);
+            file.in = file.text;
             return file;
         } catch (IOException e) {
             CloseHelper.quietClose(file);
@@ -123,7 +124,7 @@ public final class SourceFile implements AutoCloseable {
         if (failure == null) {
             return null;
         }
-        String place = String.format("; %,d bytes could be read%s", unpacked, lastWhole);
+        String place = unpacked == 0 ? "" : String.format("; %,d bytes could be read%s", unpacked, lastWhole);
         return unreadable(name, Compression.problem(failure) + place, failure);
     }
 
@@ -136,8 +137,8 @@ public final class SourceFile implements AutoCloseable {
     }
 
     /** What a text is encoded in. */
-    TextEncoding encoding() {
-        return encoding;
+    String encoding() {
+        return text.encoding();
     }
 
     /** Bytes read so far of the file as it is on disk; 0 for a pipe. */

@@ -38,8 +38,8 @@ record TableStart(char separator, List<String> names, int fields, int end, int l
     private static boolean lacksIndex(List<String> names, byte[] text, int from, int to, char separator) {
         int end = lineEnd(text, from, to);
         int next = nextLine(text, end, to);
-        List<String> first = fields(TextEncoding.decode(text, from, end), separator);
-        List<String> second = fields(TextEncoding.decode(text, next, lineEnd(text, next, to)), separator);
+        List<String> first = fields(Utf8.text(text, from, end), separator);
+        List<String> second = fields(Utf8.text(text, next, lineEnd(text, next, to)), separator);
         // One field more in a single row may also come from a decimal comma, or from a separator at its end.
         return first.size() == names.size() + 1
                 && first.get(0).equals("1")
@@ -56,7 +56,7 @@ record TableStart(char separator, List<String> names, int fields, int end, int l
         int start = from;
         for (int line = 1; line <= MOST_LINES && start < to; line++) {
             int end = lineEnd(text, start, to);
-            String content = TextEncoding.decode(text, start, end);
+            String content = Utf8.text(text, start, end);
             start = nextLine(text, end, to);
             TableStart best = null;
             long most = least - 1;
@@ -85,7 +85,7 @@ record TableStart(char separator, List<String> names, int fields, int end, int l
         List<String> before = null;
         for (int line = 0; line <= MOST_LINES && start < to; line++) {
             int end = lineEnd(text, start, to);
-            String content = TextEncoding.decode(text, start, end);
+            String content = Utf8.text(text, start, end);
             char separator = content.indexOf(',') < 0 && content.strip().indexOf(' ') > 0 ? ' ' : ',';
             for (char other : new char[] {'|', ';', '\t'}) {
                 separator = content.indexOf(other) >= 0 ? other : separator;

@@ -1,7 +1,7 @@
 package org.tallystick.flow;
 
-import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -15,6 +15,7 @@ final class UnsuitableFileException extends IOException {
             + " if it has events of hftbacktest, import the recording that they were made of";
 
     private static final long serialVersionUID = 1;
+    private static final int LOOK = 512;
     private static final int TAR_MARK_AT = 257;
 
     /** The marks of POSIX and GNU tar. Without the zero byte, the word "mustard" could match. */
@@ -74,8 +75,10 @@ final class UnsuitableFileException extends IOException {
     }
 
     /** Refuses a stream that is no text; leaves it where it was. */
-    static void check(BufferedInputStream in) throws IOException {
-        byte[] start = TextEncoding.peek(in, 512);
+    static void check(InputStream in) throws IOException {
+        in.mark(LOOK);
+        byte[] start = in.readNBytes(LOOK);
+        in.reset();
         for (Kind kind : Kind.values()) {
             int length = kind.beginning.length;
             if (start.length >= length && Arrays.equals(kind.beginning, 0, length, start, 0, length)) {

@@ -98,10 +98,8 @@ final class Words<T> {
                 return values.get(i);
             }
         }
-        int index = words.indexOf(TextEncoding.decode(text, start, end)
-                .strip()
-                .toUpperCase(Locale.ROOT)
-                .replace(' ', '_'));
+        int index = words.indexOf(
+                Utf8.text(text, start, end).strip().toUpperCase(Locale.ROOT).replace(' ', '_'));
         return index < 0 ? null : values.get(index);
     }
 

@@ -63,8 +63,6 @@ final class AnyTableTest {
                 form("byte-order mark", text -> '\uFEFF' + text),
                 bytes("UTF-16 with mark", text -> ('\uFEFF' + text).getBytes(StandardCharsets.UTF_16LE)),
                 bytes("UTF-16 big-endian with mark", text -> ('\uFEFF' + text).getBytes(StandardCharsets.UTF_16BE)),
-                bytes("UTF-16 without mark", text -> text.getBytes(StandardCharsets.UTF_16LE)),
-                bytes("UTF-16 big-endian without mark", text -> text.getBytes(StandardCharsets.UTF_16BE)),
                 form("semicolons", text -> text.replace(',', ';')),
                 form("tabs", text -> text.replace(',', '\t')),
                 form("vertical bars", text -> text.replace(',', '|')),
@@ -233,6 +231,7 @@ final class AnyTableTest {
         assertKind("is an Excel workbook", zip("[Content_Types].xml", "x", "xl/workbook.xml", "x"));
         assertKind("is a zip archive with 2 files (a.csv, b.csv)", zip("a.csv", "x", "b.csv", "x"));
         assertKind("is an Excel workbook (.xls)", new byte[] {(byte) 0xD0, (byte) 0xCF, 0x11, (byte) 0xE0, 0});
+        assertKind("is binary data, or UTF-16 without a byte-order mark", CLEAN.getBytes(StandardCharsets.UTF_16LE));
         assertKind("is a Parquet file", "PAR1....".getBytes(StandardCharsets.US_ASCII));
         assertKind("is compressed with bzip2", "BZh91AY".getBytes(StandardCharsets.US_ASCII));
         assertKind("is compressed twice", gzip(gzip(CLEAN)));

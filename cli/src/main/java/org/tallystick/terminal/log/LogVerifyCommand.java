@@ -11,6 +11,7 @@ import org.tallystick.archive.verify.SealEvidence;
 import org.tallystick.archive.verify.VerifyReport;
 import org.tallystick.client.seal.SealKey;
 import org.tallystick.client.seal.SealText;
+import org.tallystick.node.storage.TextInput;
 import org.tallystick.node.storage.WholeFile;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
@@ -87,7 +88,7 @@ final class LogVerifyCommand extends TallyCommand {
         check(
                 salt == null || publicKey != null && !checkpointFiles.isEmpty(),
                 "--salt needs --checkpoint and --public-key");
-        SealKey key = publicKey == null ? null : SealText.read(publicKey, SealKey::parse);
+        SealKey key = publicKey == null ? null : SealText.read(publicKey, TextInput::new, SealKey::parse);
         VerifyReport report;
         try (Progress progress = Progress.on(err(), "verifying", "bytes", 0)) {
             report = new RecordVerification(dirs, isQuick, progress)

@@ -1,5 +1,6 @@
 package org.tallystick.terminal.money;
 
+import java.io.CharConversionException;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -191,6 +192,8 @@ final class FeedCommand extends DeskCommand {
                 ? new PriceLines(() -> System.in, true, form, times)
                 : new PriceLines(() -> new FileInputStream(file), !Files.isRegularFile(path), form, times)) {
             feed(lines);
+        } catch (CharConversionException e) {
+            return end(new CommandFailure(RejectReason.BAD_VALUE, file + " " + e.getMessage() + "."));
         } catch (CommandFailure e) {
             if (lastLine > 0) {
                 warn("the price feed ends; the last line that it " + (latest.isEmpty() ? "finished" : "read") + " is "

@@ -3,7 +3,6 @@ package org.tallystick.terminal.money;
 import static org.tallystick.terminal.money.TimeColumns.PRICE;
 import static org.tallystick.terminal.money.TimeColumns.SYMBOL;
 
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -23,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.base.Spelling;
 import org.tallystick.flow.NumberForm;
+import org.tallystick.node.storage.TextInput;
 import org.tallystick.terminal.desk.Wording;
 import org.tallystick.terminal.money.PriceLine.Kind;
 import org.tallystick.terminal.money.TimeColumns.Layout;
@@ -35,7 +35,6 @@ final class PriceTable {
     private static final int MOST_LENGTH = 1024;
     private static final int MOST_TITLES = 100;
     private static final int ROWS_AHEAD = 200;
-    private static final int BYTE_ORDER_MARK = 0xFEFF;
     private static final List<String> COLUMNS = List.of(SYMBOL, PRICE);
     private static final Pattern NUMBER = Pattern.compile("[-+]?(\\d+[.,]?\\d*|\\.\\d+)([eE][-+]?\\d{1,2})?");
     private static final Pattern AROUND_FIELD = Pattern.compile("^[\\s\\h\\uFEFF]+|[\\s\\h]+$");
@@ -82,7 +81,9 @@ final class PriceTable {
     }
 
     void read(InputStream stream) throws IOException, InterruptedException {
-        Reader in = decoded(stream);
+        Reader in = isPipe
+                ? TextInput.ofPipe(stream)
+                : new InputStreamReader(new TextInput(stream), StandardCharsets.UTF_8);
         StringBuilder text = new StringBuilder();
         int before = 0;
         for (int next = in.read(); next >= 0; before = next, next = in.read()) {
@@ -105,16 +106,6 @@ final class PriceTable {
             refuse("It has no line break, so its price may be cut short.");
         }
         release(0);
-    }
-
-    /** UTF-8, or the UTF-16 that PowerShell and spreadsheets write with a byte order mark. */
-    private static Reader decoded(InputStream stream) throws IOException {
-        InputStream in = new BufferedInputStream(stream);
-        in.mark(1);
-        int first = in.read();
-        in.reset();
-        boolean isWide = first == (BYTE_ORDER_MARK & 0xFF) || first == BYTE_ORDER_MARK >> Byte.SIZE;
-        return new InputStreamReader(in, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
     }
 
     private void take(String text) throws InterruptedException {
@@ -189,6 +180,8 @@ final class PriceTable {
         List<String> names = names(text);
         if (text.length() > MOST_LENGTH) {
             refuse("It is longer than " + MOST_LENGTH + " characters.");
+        } else if (!isSkipped(names) && (text.contains("\uFFFD") || text.contains("\0"))) {
+            refuse("It is not UTF-8. Convert the input to UTF-8, or name it as a file.");
         } else if (!isSkipped(names)) {
             boolean isWords = names.stream().noneMatch(NUMBER.asMatchPredicate());
             if (isWords && names.contains(PRICE)) {

@@ -27,6 +27,7 @@ import org.tallystick.codecs.entry.ListedStepDecoder;
 import org.tallystick.codecs.schema.DataDictionary;
 import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
+import org.tallystick.node.storage.TextInput;
 import org.tallystick.terminal.console.CommandGroup;
 import org.tallystick.terminal.console.EngineTimeConverter;
 import org.tallystick.terminal.desk.CommandFailure;
@@ -120,7 +121,7 @@ public final class CalendarCommand extends CommandGroup {
             }
             check(!Files.isDirectory(file), file + " is a directory, not a calendar file");
             try {
-                TradingCalendar calendar = TradingCalendar.read(file);
+                TradingCalendar calendar = TradingCalendar.read(file, TextInput::new);
                 calendar.openHolidays().forEach(day -> warn(day.date() + " is open: " + day.reason() + "."));
                 return run(calendar, otherName == null ? calendar.name() : otherName);
             } catch (CalendarException e) {

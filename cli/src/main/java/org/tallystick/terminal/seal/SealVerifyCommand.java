@@ -19,6 +19,7 @@ import org.tallystick.client.seal.SealText;
 import org.tallystick.client.seal.SignedCheckpoint;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.node.storage.TextInput;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
@@ -77,15 +78,15 @@ final class SealVerifyCommand extends TallyCommand {
 
     @Override
     public Integer call() throws IOException {
-        SealKey key = SealText.read(keyFile, SealKey::parse);
+        SealKey key = SealText.read(keyFile, TextInput::new, SealKey::parse);
         check(keptKeyFile == null || keptFile != null, "--since-key needs --since");
-        SealKey keptKey = keptKeyFile == null ? key : SealText.read(keptKeyFile, SealKey::parse);
+        SealKey keptKey = keptKeyFile == null ? key : SealText.read(keptKeyFile, TextInput::new, SealKey::parse);
         SignedCheckpoint kept = keptFile == null ? null : Checkpoints.verifiedBy(keptFile, keptKey::forOrigin);
         instruments = instrumentsFile == null ? List.of() : InstrumentUnits.read(instrumentsFile);
         int exitCode = ExitCodes.DONE;
         for (Path file : files) {
             try {
-                List<String> lines = SealText.read(file, text -> verify(text, key, kept, keptKey));
+                List<String> lines = SealText.read(file, TextInput::new, text -> verify(text, key, kept, keptKey));
                 say("VALID %s", file);
                 lines.forEach(line -> say("  %s", line));
             } catch (SealException | UncheckedIOException e) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.io.ByteArrayInputStream;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -39,7 +40,11 @@ class PriceFeedFuzzTest {
                 Fuzzing.assertNamesCause(line.problem());
             }
         });
-        table.read(new ByteArrayInputStream(bytes));
+        try {
+            table.read(new ByteArrayInputStream(bytes));
+        } catch (CharConversionException e) {
+            Fuzzing.assertNamesCause(e.getMessage());
+        }
     }
 
     @Test

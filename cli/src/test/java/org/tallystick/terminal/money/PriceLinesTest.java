@@ -119,6 +119,16 @@ final class PriceLinesTest {
     }
 
     @Test
+    void shouldRejectOnlyTheLineOfAPipeThatIsNotUtf8() {
+        String text = "A;1\u00a0234,5\nB;20\n";
+        assertEquals(List.of("A 1234.5", "B 20"), read(text, StandardCharsets.ISO_8859_1, false));
+        assertEquals(List.of("A 1234.5", "B 20"), read(text, StandardCharsets.UTF_16, true));
+        assertEquals(
+                List.of("1: It is not UTF-8. Convert the input to UTF-8, or name it as a file.", "B 20"),
+                read(text, StandardCharsets.ISO_8859_1, true));
+    }
+
+    @Test
     void shouldDistrustTheUnfinishedLineOfAPipe() {
         assertEquals(
                 List.of("A 6400", "2: It has no line break, so its price may be cut short."),

@@ -1,5 +1,6 @@
 package org.tallystick.embedded;
 
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -21,6 +22,7 @@ import org.tallystick.client.transport.FeedAddress;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.node.Member;
 import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.storage.TextInput;
 
 /**
  * A parsed shard file, which says where each shard of an exchange runs. A shard has either the addresses of its nodes
@@ -106,11 +108,12 @@ public record ShardFile(Path path, List<Entry> entries) {
 
     private static String textOf(Path file) {
         require(Files.exists(file), file + ": there is no such shard file");
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = new TextInput(Files.newInputStream(file))) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             require(bytes.length <= MAX_BYTES, file + ": is too long for a shard file, above 4 MiB");
-            boolean isUtf16 = bytes.length > 1 && (bytes[0] & bytes[1] & 0xFE) == 0xFE;
-            return new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\uFEFF", "");
+            return new String(bytes, StandardCharsets.UTF_8).replace("\uFEFF", "");
+        } catch (CharConversionException e) {
+            throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -18,6 +18,7 @@ import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
 import org.tallystick.flow.RowDetail;
+import org.tallystick.node.storage.TextInput;
 
 /**
  * The rows that are sent beside those of a flow's file. They have the number 0 and the flow's own times. They set its
@@ -48,7 +49,8 @@ public final class ImpliedRows {
         this.instruments = instruments;
         this.protection = protection;
         try {
-            calendar = protection.calendar() == null ? null : TradingCalendar.read(protection.calendar());
+            calendar =
+                    protection.calendar() == null ? null : TradingCalendar.read(protection.calendar(), TextInput::new);
         } catch (CalendarException e) {
             throw fault(e);
         }

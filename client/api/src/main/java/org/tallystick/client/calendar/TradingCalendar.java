@@ -1,7 +1,9 @@
 package org.tallystick.client.calendar;
 
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.codecs.CallPhases;
@@ -60,17 +63,36 @@ public final class TradingCalendar {
     }
 
     /**
-     * {@return the calendar parsed from a file} The file may be in UTF-8, UTF-16 or Windows-1252, with any line ends.
+     * {@return the calendar parsed from a file} The file must be UTF-8, and may have any line ends.
      *
      * @param path the file, whose name up to the first dot names the calendar unless the file states a name
      * @throws IOException if the file cannot be read
      * @throws CalendarException if the file is not a valid calendar, or is larger than 256 KiB
      */
     public static TradingCalendar read(Path path) throws IOException {
-        try (InputStream in = Files.newInputStream(path)) {
+        return read(path, UnaryOperator.identity());
+    }
+
+    /**
+     * {@return the calendar parsed from a file in any encoding}
+     *
+     * @param path   the file, as for {@link #read(Path)}
+     * @param toUtf8 converts the file's bytes to UTF-8
+     * @throws IOException if the file cannot be read
+     */
+    public static TradingCalendar read(Path path, UnaryOperator<InputStream> toUtf8) throws IOException {
+        try (InputStream in = toUtf8.apply(Files.newInputStream(path))) {
             byte[] bytes = in.readNBytes(CalendarLine.MAX_FILE_BYTES + 1);
             checkSize(bytes.length);
-            return parse(String.valueOf(path.getFileName()).replaceFirst("\\..*", ""), CalendarLine.decode(bytes));
+            String text = new String(bytes, StandardCharsets.UTF_8);
+            if (text.contains("\uFFFD") || text.contains("\0")) {
+                throw new CharConversionException("is not text in UTF-8: save it as UTF-8");
+            }
+            return parse(String.valueOf(path.getFileName()).replaceFirst("\\..*", ""), text);
+        } catch (CharConversionException e) {
+            CalendarException problem = new CalendarException(0, "file", "it " + e.getMessage());
+            problem.initCause(e);
+            throw problem;
         }
     }
 

@@ -1,5 +1,6 @@
 package org.tallystick.client.seal;
 
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -9,8 +10,9 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
-/** Reads key, checkpoint and proof files, even if an editor or a shell has changed the encoding or line ends. */
+/** Reads key, checkpoint and proof files, even if an editor or a shell has changed the line ends. */
 public final class SealText {
     private static final int MAX_FILE_BYTES = 256 << 10;
     private static final int MAX_HASHES = 64;
@@ -22,27 +24,41 @@ public final class SealText {
      * {@return the key, checkpoint or proof parsed from a file} Verifies no signature.
      *
      * @param <T>    the parser's result
-     * @param file   at most 256 KiB of text in UTF-8, or in UTF-16 with a byte order mark
+     * @param file   at most 256 KiB of text in UTF-8
      * @param parser such as {@link SealKey#parse}; receives the text with white space stripped from each line
      * @throws SealException if the file is malformed, too large or a directory; the message names the file
      * @throws UncheckedIOException if the file is missing or cannot be read
      */
     public static <T> T read(Path file, Function<String, T> parser) {
+        return read(file, UnaryOperator.identity(), parser);
+    }
+
+    /**
+     * {@return the key, checkpoint or proof parsed from a file in any encoding}
+     *
+     * @param <T>    the parser's result
+     * @param file   the file, as for {@link #read(Path, Function)}
+     * @param toUtf8 converts the file's bytes to UTF-8
+     * @param parser such as {@link SealKey#parse}
+     */
+    public static <T> T read(Path file, UnaryOperator<InputStream> toUtf8, Function<String, T> parser) {
         if (Files.isDirectory(file)) {
             throw new SealException(file + ": is a directory, expected a file");
         }
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = toUtf8.apply(Files.newInputStream(file))) {
             byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
             if (bytes.length > MAX_FILE_BYTES) {
                 throw new SealException("is larger than any key, checkpoint or proof");
             }
-            boolean isUtf16 = bytes.length > 1 && (bytes[0] & bytes[1] & 0xFE) == 0xFE;
-            String text = new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+            String text = new String(bytes, StandardCharsets.UTF_8);
+            if (text.contains("\uFFFD") || text.contains("\0")) {
+                throw new SealException("is not text in UTF-8: save it as UTF-8");
+            }
             return parser.apply(String.join("\n", lines(text)) + "\n");
+        } catch (SealException | CharConversionException e) {
+            throw new SealException(file + ": " + e.getMessage(), e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (SealException e) {
-            throw new SealException(file + ": " + e.getMessage(), e);
         }
     }
 

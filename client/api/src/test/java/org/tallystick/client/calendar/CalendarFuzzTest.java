@@ -57,7 +57,7 @@ class CalendarFuzzTest {
     @FuzzTest
     void shouldReadOrRejectAnyCalendar(byte[] bytes) {
         try {
-            TradingCalendar calendar = TradingCalendar.parse("c", CalendarLine.decode(bytes));
+            TradingCalendar calendar = TradingCalendar.parse("c", new String(bytes, StandardCharsets.UTF_8));
             assertTrue(calendar.week(NOW).size() >= 7);
             calendar.openHolidays().forEach(day -> assertTrue(day.reason().contains("holiday")));
             assertLoadable(calendar.messages(NOW));
@@ -68,8 +68,8 @@ class CalendarFuzzTest {
 
     @Test
     void shouldReadOrRejectMutatedCalendars() {
-        files().forEach(bytes -> assertLoadable(
-                TradingCalendar.parse("c", CalendarLine.decode(bytes)).messages(NOW)));
+        files().forEach(bytes -> assertLoadable(TradingCalendar.parse("c", new String(bytes, StandardCharsets.UTF_8))
+                .messages(NOW)));
         Fuzzing.mutate(500, files(), this::shouldReadOrRejectAnyCalendar);
     }
 

@@ -225,9 +225,17 @@ class TradingCalendarTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "x-UTF-16LE-BOM", "windows-1252"})
-    void shouldReadAFileAsEditorsSaveIt(String charset, @TempDir Path folder) throws IOException {
-        String typed = ("UTF-8".equals(charset) ? "\uFEFF" : "") + """
+    @ValueSource(strings = {"UTF-16", "UTF-16LE", "windows-1252"})
+    void shouldRejectAFileThatIsNotUtf8(String charset, @TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("c.txt"), SHARES + "# Börse", Charset.forName(charset));
+        String message = assertThrows(CalendarException.class, () -> TradingCalendar.read(file))
+                .getMessage();
+        assertTrue(message.contains("save it as UTF-8"), message);
+    }
+
+    @Test
+    void shouldReadAFileAsEditorsSaveIt(@TempDir Path folder) throws IOException {
+        String typed = "\uFEFF" + """
                 Zone = "europe/berlin"  # Börse
                 WEEKDAYS: Monday to Friday
 
@@ -236,8 +244,7 @@ class TradingCalendarTest {
                 \t9:00\u00A0-\u00A017:30 CONTINUOUS
                 \t17:30:00-17:35:00 CLOSING_AUCTION random 60 s\s
                 """.replace("\n", "\r\n");
-        TradingCalendar read = TradingCalendar.read(
-                Files.writeString(folder.resolve("c.calendar.txt"), typed, Charset.forName(charset)));
+        TradingCalendar read = TradingCalendar.read(Files.writeString(folder.resolve("c.calendar.txt"), typed));
         assertEquals(TradingCalendar.parse("c", SHARES).messages(NOW), read.messages(NOW));
     }
 
