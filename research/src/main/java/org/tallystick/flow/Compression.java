@@ -1,5 +1,11 @@
 package org.tallystick.flow;
 
+import static org.apache.commons.compress.compressors.CompressorStreamFactory.BZIP2;
+import static org.apache.commons.compress.compressors.CompressorStreamFactory.GZIP;
+import static org.apache.commons.compress.compressors.CompressorStreamFactory.LZ4_FRAMED;
+import static org.apache.commons.compress.compressors.CompressorStreamFactory.XZ;
+import static org.apache.commons.compress.compressors.CompressorStreamFactory.ZSTANDARD;
+
 import com.github.luben.zstd.ZstdInputStream;
 import java.io.BufferedInputStream;
 import java.io.CharConversionException;
@@ -10,73 +16,65 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.zip.GZIPInputStream;
+import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
+import org.apache.commons.compress.compressors.CompressorException;
+import org.apache.commons.compress.compressors.CompressorStreamFactory;
 import org.tallystick.base.NativeLibraries;
 
-/** How a file is compressed, as its first bytes say. */
-enum Compression {
-    NONE(""),
-    GZIP("gzip, "),
-    ZSTD("zstd, "),
-    ZIP("zip, ");
+/** Recognizes a compressed file by its first bytes, and unpacks all its members. */
+final class Compression {
+    static final String NONE = "";
+
+    private static final String ZIP = "zip";
+
+    /** The marks of the library's other formats are so short that a text may begin with one. */
+    private static final Set<String> FORMATS = Set.of(GZIP, BZIP2, XZ, LZ4_FRAMED, ZSTANDARD);
 
     private static final int ZSTD_MAX_WINDOW_LOG = 31;
-
+    private static final int MAX_MEMORY_KIB = 256 * 1024;
     private static final String WORKBOOK_ENTRY = "[Content_Types].xml";
 
-    private final String text;
+    private Compression() {}
 
-    Compression(String text) {
-        this.text = text;
+    /** The name of a stream's format, or {@link #NONE}. Leaves the stream where it was. */
+    static String of(BufferedInputStream in) throws IOException {
+        in.mark(Integer.BYTES);
+        byte[] start = in.readNBytes(Integer.BYTES);
+        in.reset();
+        try {
+            String format = CompressorStreamFactory.detect(in);
+            return FORMATS.contains(format) ? format : NONE;
+        } catch (CompressorException e) {
+            return ZipArchiveInputStream.matches(start, start.length) ? ZIP : NONE;
+        }
     }
 
     /** What stands in front of a text's other properties. */
-    String text() {
-        return text;
+    static String text(String format) {
+        return NONE.equals(format) ? "" : (GZIP.equals(format) ? "gzip" : format) + ", ";
     }
 
-    static Compression of(BufferedInputStream in) throws IOException {
-        in.mark(4);
-        byte[] start = in.readNBytes(4);
-        in.reset();
-        int first = start.length < 4
-                ? 0
-                : (start[0] & 0xFF) << 24 | (start[1] & 0xFF) << 16 | (start[2] & 0xFF) << 8 | start[3] & 0xFF;
-        if (start.length >= 2 && (start[0] & 0xFF) == 0x1F && (start[1] & 0xFF) == 0x8B) {
-            return GZIP;
+    /** Commons Compress neither reads zstd with a long window nor verifies the checksum in a zip archive. */
+    static InputStream unpacked(String format, InputStream in, Path path) throws IOException {
+        try {
+            return switch (format) {
+                case NONE -> in;
+                case ZSTANDARD -> new ZstdInputStream(in).setLongMax(ZSTD_MAX_WINDOW_LOG);
+                case ZIP -> onlyFile(in, path);
+                default -> new CompressorStreamFactory(true, MAX_MEMORY_KIB).createCompressorInputStream(format, in);
+            };
+        } catch (CompressorException e) {
+            throw e.getCause() instanceof IOException cause ? cause : e;
+        } catch (LinkageError e) {
+            throw new IOException(NativeLibraries.problem(format, e), e);
+        } catch (IllegalArgumentException e) {
+            throw new IOException("a name in it cannot be read", e);
         }
-        // A file may begin with a frame to pass over, which programs use for notes of their own.
-        boolean isZstd = first == 0x28B52FFD || (first & 0xF0FFFFFF) == 0x502A4D18;
-        return isZstd ? ZSTD : first == 0x504B0304 || first == 0x504B0506 ? ZIP : NONE;
-    }
-
-    BufferedInputStream unpacked(BufferedInputStream in, Path path) throws IOException {
-        return switch (this) {
-            case NONE -> in;
-            case GZIP -> buffered(new GZIPInputStream(in, SourceFile.BUFFER_LENGTH));
-            case ZSTD -> {
-                try {
-                    yield buffered(new ZstdInputStream(in).setLongMax(ZSTD_MAX_WINDOW_LOG));
-                } catch (LinkageError e) {
-                    throw new IOException(NativeLibraries.problem("zstd", e), e);
-                }
-            }
-            case ZIP -> {
-                try {
-                    yield buffered(onlyFile(in, path));
-                } catch (IllegalArgumentException e) {
-                    throw new ZipException("a name in it cannot be read");
-                }
-            }
-        };
-    }
-
-    private static BufferedInputStream buffered(InputStream in) {
-        return new BufferedInputStream(in, SourceFile.BUFFER_LENGTH);
     }
 
     private static InputStream onlyFile(InputStream in, Path path) throws IOException {
@@ -133,20 +131,15 @@ enum Compression {
     }
 
     /** Why a file cannot be read, in words for those who made or fetched it. */
-    static String problem(IOException e) {
+    static String problem(String format, IOException e) {
         String message = String.valueOf(e.getMessage());
-        if (e instanceof CharConversionException) {
+        if (e instanceof CharConversionException || e instanceof UnsuitableFileException) {
             return message;
         }
-        boolean isCutOff = e instanceof EOFException
-                || message.contains("Truncated source")
-                || message.contains("Unexpected end")
-                || message.contains("zip END header not found");
-        if (isCutOff) {
+        if (e instanceof EOFException || message.matches("(?i).*(truncated|(unexpected|premature) end).*")) {
             return "ends in the middle of its compressed data: it was cut off, perhaps by an interrupted download";
         }
-        return e instanceof ZipException || e.getClass().getName().startsWith("com.github.luben")
-                ? "the compressed data is damaged (" + message + ")"
-                : "cannot be read (" + message + ")";
+        boolean isUnpacking = !NONE.equals(format) && !(e.getCause() instanceof LinkageError);
+        return (isUnpacking ? "the compressed data is damaged (" : "cannot be read (") + message + ")";
     }
 }

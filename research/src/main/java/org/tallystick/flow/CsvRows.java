@@ -480,8 +480,7 @@ public final class CsvRows implements AutoCloseable {
 
     /** How the file is written, for people. */
     public String form() {
-        return rows.file.compression().text() + rows.file.encoding() + ", " + start.separatorText() + ", "
-                + numbers.text() + times.text();
+        return rows.file.form() + ", " + start.separatorText() + ", " + numbers.text() + times.text();
     }
 
     @Override

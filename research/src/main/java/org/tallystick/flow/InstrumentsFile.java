@@ -51,7 +51,7 @@ public final class InstrumentsFile {
 
     private static final Pattern FLOW_NAME = Pattern.compile("(.*[^/\\\\])\\.csv(\\.gz)?", Pattern.DOTALL);
     private static final Pattern ANY_NAME = Pattern.compile(
-            "(.*[^/\\\\])\\.(csv|tsv|txt)(\\.(gz|zst|zip))?", Pattern.DOTALL | Pattern.CASE_INSENSITIVE);
+            "(.*[^/\\\\])\\.(csv|tsv|txt)(\\.(gz|zst|zip|bz2|xz|lz4))?", Pattern.DOTALL | Pattern.CASE_INSENSITIVE);
 
     private static final int SYMBOL = 0;
     private static final int PRICE_DECIMALS = 1;

@@ -20,35 +20,28 @@ public final class SourceFile implements AutoCloseable {
     private final String name;
     private final FileChannel channel;
     private final long length;
-    private final Compression compression;
+    private String compression = Compression.NONE;
     private InputStream in;
     private TextInput text;
     private long unpacked;
     private boolean isAtEnd;
     private IOException failure;
 
-    private SourceFile(Path path, FileChannel channel) throws IOException {
+    private SourceFile(Path path) throws IOException {
         this.name = path.toString();
-        this.channel = channel;
-        this.length = channel.size();
-        BufferedInputStream raw =
-                new BufferedInputStream(new Unending(Channels.newInputStream(channel)), BUFFER_LENGTH);
-        this.compression = Compression.of(raw);
-        this.in = compression.unpacked(raw, path);
+        this.channel = FileChannel.open(path);
+        this.length = path.toFile().length();
     }
 
-    /**
-     * Says that there may be more. A pipe cannot tell how much is at hand, and {@link java.util.zip.GZIPInputStream} takes a stream
-     * without bytes at hand for its end, and would leave out the later members of a file.
-     */
-    private static final class Unending extends FilterInputStream {
-        Unending(InputStream in) {
+    /** A channel's stream asks for its position to tell how much is at hand, which fails on a pipe. */
+    private static final class Unseekable extends FilterInputStream {
+        Unseekable(InputStream in) {
             super(in);
         }
 
         @Override
         public int available() {
-            return 1;
+            return 0;
         }
     }
 
@@ -57,18 +50,25 @@ public final class SourceFile implements AutoCloseable {
         if (Files.isDirectory(path)) {
             throw unreadable(path.toString(), "is a directory, not a file; name a file in it", null);
         }
-        FileChannel channel = null;
+        SourceFile file;
         try {
-            channel = FileChannel.open(path);
-            return new SourceFile(path, channel);
+            file = new SourceFile(path);
         } catch (IOException e) {
-            CloseHelper.quietClose(channel);
             String problem = e instanceof NoSuchFileException
                     ? "no such file"
                     : e instanceof AccessDeniedException
                             ? "may not be read (permission denied)"
-                            : e instanceof UnsuitableFileException ? e.getMessage() : problemAtStart(path, e);
+                            : Compression.problem(Compression.NONE, e);
             throw unreadable(path.toString(), problem, e);
+        }
+        try {
+            BufferedInputStream raw =
+                    new BufferedInputStream(new Unseekable(Channels.newInputStream(file.channel)), BUFFER_LENGTH);
+            file.compression = Compression.of(raw);
+            file.in = new BufferedInputStream(Compression.unpacked(file.compression, raw, path), BUFFER_LENGTH);
+            return file;
+        } catch (IOException e) {
+            throw file.failedAtStart(e);
         }
     }
 
@@ -81,9 +81,7 @@ public final class SourceFile implements AutoCloseable {
             file.in = file.text;
             return file;
         } catch (IOException e) {
-            CloseHelper.quietClose(file);
-            throw unreadable(
-                    file.name, e instanceof UnsuitableFileException ? e.getMessage() : problemAtStart(path, e), e);
+            throw file.failedAtStart(e);
         }
     }
 
@@ -125,20 +123,16 @@ public final class SourceFile implements AutoCloseable {
             return null;
         }
         String place = unpacked == 0 ? "" : String.format("; %,d bytes could be read%s", unpacked, lastWhole);
-        return unreadable(name, Compression.problem(failure) + place, failure);
+        return unreadable(name, Compression.problem(compression, failure) + place, failure);
     }
 
     public String name() {
         return name;
     }
 
-    Compression compression() {
-        return compression;
-    }
-
-    /** What a text is encoded in. */
-    String encoding() {
-        return text.encoding();
+    /** How a text is compressed and encoded, for people. */
+    String form() {
+        return Compression.text(compression) + text.encoding();
     }
 
     /** Bytes read so far of the file as it is on disk; 0 for a pipe. */
@@ -160,9 +154,11 @@ public final class SourceFile implements AutoCloseable {
     }
 
     /** No row can be named yet, so the length tells where a file ends. */
-    private static String problemAtStart(Path path, IOException e) {
-        long length = path.toFile().length();
-        return Compression.problem(e) + (length == 0 ? "" : String.format("; the file ends after %,d bytes", length));
+    private FlowFormatException failedAtStart(IOException e) {
+        CloseHelper.quietCloseAll(in, channel);
+        boolean hasEnd = length > 0 && !(e instanceof UnsuitableFileException);
+        String end = hasEnd ? String.format("; the file ends after %,d bytes", length) : "";
+        return unreadable(name, Compression.problem(compression, e) + end, e);
     }
 
     private static FlowFormatException unreadable(String file, String problem, IOException cause) {

@@ -25,9 +25,6 @@ final class UnsuitableFileException extends IOException {
     private enum Kind {
         OLD_WORKBOOK(
                 "d0cf11e0", "is an Excel workbook (.xls), not a CSV file: open it and save the sheet as CSV UTF-8"),
-        BZIP2("425a68", "is compressed with bzip2: unpack it with bunzip2"),
-        XZ("fd377a585a00", "is compressed with xz: unpack it with unxz"),
-        LZ4("04224d18", "is compressed with lz4: unpack it with unlz4"),
         SEVEN_ZIP("377abcaf271c", "is a 7z archive: unpack it and name the file that was in it"),
         RAR("526172211a07", "is a RAR archive: unpack it and name the file that was in it"),
         PARQUET("50415231", "is a Parquet file, not a CSV file: export it, in pandas with read_parquet and to_csv"),
@@ -59,6 +56,9 @@ final class UnsuitableFileException extends IOException {
                 "76657273696f6e2068747470733a2f2f6769742d6c6673",
                 "only says where Git LFS keeps the file: fetch it with git lfs pull"),
         PACKED_TWICE("1f8b", "is compressed twice: unpack it with gunzip"),
+        BZIP2_INSIDE("425a68", "is compressed twice: unpack it first"),
+        XZ_INSIDE("fd377a585a00", BZIP2_INSIDE.advice),
+        LZ4_INSIDE("04224d18", BZIP2_INSIDE.advice),
         DBN("44424e", "is a DBN file, not a CSV file: tally flow import --format mbo reads it");
 
         private final byte[] beginning;

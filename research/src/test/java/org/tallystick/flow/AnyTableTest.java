@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.github.luben.zstd.Zstd;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.apache.commons.compress.compressors.CompressorStreamFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -226,6 +228,29 @@ final class AnyTableTest {
         assertTrue(fault.getMessage().endsWith("download; the file ends after 70 bytes"), fault::getMessage);
     }
 
+    @ParameterizedTest
+    @CsvSource({"gz", "bzip2", "xz", "lz4-framed", "zstd"})
+    void shouldReadAllMembersAndRejectACutOne(final String format) throws IOException {
+        final byte[] first = compressed(format, CLEAN.substring(0, 50));
+        final byte[] both = join(first, compressed(format, CLEAN.substring(50)));
+        assertEquals(rows(CLEAN.getBytes(StandardCharsets.UTF_8)), rows(both));
+        for (int length = 12; length < both.length; length++) {
+            final byte[] cut = Arrays.copyOf(both, length);
+            if (length != first.length) {
+                final IOException fault = assertThrows(IOException.class, () -> rows(cut), "cut at " + length);
+                assertTrue(fault.getMessage().contains("compressed data"), fault::getMessage);
+            }
+        }
+    }
+
+    private static byte[] compressed(final String format, final String text) throws IOException {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream out = new CompressorStreamFactory().createCompressorOutputStream(format, bytes)) {
+            out.write(text.getBytes(StandardCharsets.UTF_8));
+        }
+        return bytes.toByteArray();
+    }
+
     @Test
     void shouldNameOtherKindsOfFiles() throws IOException {
         assertKind("is an Excel workbook", zip("[Content_Types].xml", "x", "xl/workbook.xml", "x"));
@@ -233,7 +258,6 @@ final class AnyTableTest {
         assertKind("is an Excel workbook (.xls)", new byte[] {(byte) 0xD0, (byte) 0xCF, 0x11, (byte) 0xE0, 0});
         assertKind("is binary data, or UTF-16 without a byte-order mark", CLEAN.getBytes(StandardCharsets.UTF_16LE));
         assertKind("is a Parquet file", "PAR1....".getBytes(StandardCharsets.US_ASCII));
-        assertKind("is compressed with bzip2", "BZh91AY".getBytes(StandardCharsets.US_ASCII));
         assertKind("is compressed twice", gzip(gzip(CLEAN)));
         assertKind("is a tar archive", ("\1".repeat(257) + "ustar\0").getBytes(StandardCharsets.US_ASCII));
         assertKind("is a tar archive", ("\1".repeat(257) + "ustar  \0").getBytes(StandardCharsets.US_ASCII));

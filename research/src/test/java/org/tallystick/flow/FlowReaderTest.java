@@ -350,13 +350,12 @@ final class FlowReaderTest {
         final String cutOff =
                 ": ends in the middle of its compressed data: it was cut off, perhaps by an interrupted download";
         assertFault(Arrays.copyOf(zipped, 5), cutOff + "; the file ends after 5 bytes");
-        assertFault(
-                Arrays.copyOf(zipped, zipped.length - 3), cutOff + "; 190,052 bytes could be read, up to row 10000");
+        assertFault(Arrays.copyOf(zipped, zipped.length - 3), cutOff + "; 131,072 bytes could be read, up to row 6895");
         final byte[] damaged = zipped.clone();
         damaged[zipped.length - 6] ^= 1;
         assertFault(
                 damaged,
-                ": the compressed data is damaged (Corrupt GZIP trailer); 190,052 bytes could be read, up to row 10000");
+                ": the compressed data is damaged (Gzip-compressed data is corrupt (CRC32 error).); 131,072 bytes could be read, up to row 6895");
     }
 
     private void assertFault(final String csv, final String problem) throws IOException {
