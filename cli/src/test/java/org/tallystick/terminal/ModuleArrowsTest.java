@@ -47,7 +47,7 @@ class ModuleArrowsTest {
                     "research",
                     "flow",
                     "codecs engine node client-api embedded",
-                    "org.HdrHistogram com.github.luben.zstd org.apache.commons.compress" + JACKSON),
+                    "org.HdrHistogram com.github.luben.zstd org.apache.commons.compress de.siegmar.fastcsv" + JACKSON),
             new Arrows("client/connector", "connector", "codecs client-api", JACKSON),
             new Arrows("client/examples", "examples", "codecs client-api embedded", ""),
             new Arrows("archive-tools/store", "store", "codecs client-api", "org.duckdb org.postgresql jdk.net"),

@@ -363,10 +363,10 @@ public final class ClearingColumns {
                 ? new Tier(0, ABSENT, ABSENT)
                 : terms.tiers().get(0);
         return List.of(
-                CsvText.field(quote.symbol()),
+                CsvText.marked(quote.symbol()),
                 terms.isDerivative()
                         ? ""
-                        : CsvText.field(assetOfId.apply(terms.baseAssetId()).symbol()),
+                        : CsvText.marked(assetOfId.apply(terms.baseAssetId()).symbol()),
                 text(terms.makerFeePpm(), 0),
                 text(terms.takerFeePpm(), 0),
                 terms.multiplier().compareTo(BigDecimal.ONE) == 0

@@ -11,7 +11,10 @@ import java.util.zip.GZIPOutputStream;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.schema.CsvText;
 
-/** Writes a CSV file of numbers and ASCII text, gzipped if its name ends in {@code .gz}. */
+/**
+ * Writes a CSV file of numbers and ASCII text, gzipped if its name ends in {@code .gz}. FastCSV needs a string for each
+ * number: with its writer, {@code flow import} of 600,000 rows took 44% more CPU time.
+ */
 public final class CsvFile implements AutoCloseable {
     private static final int BUFFER_LENGTH = 1 << 16;
     private static final int LONGEST_FIELD = 64;

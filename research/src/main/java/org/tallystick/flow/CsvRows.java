@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,7 @@ public final class CsvRows implements AutoCloseable {
     /** The names of a table's columns, found by some of those that are known; empty if none of its first rows has them. */
     public static List<String> headerOf(Path path, List<String> known) throws IOException {
         try (CsvRows rows = open(path)) {
-            TableStart start = TableStart.withNames(rows.rows.buffer, 0, rows.rows.limit, known);
+            TableStart start = TableStart.withNames(rows.rows.head, 0, rows.rows.headLength, known);
             return start == null ? List.of() : start.names();
         }
     }
@@ -122,7 +123,7 @@ public final class CsvRows implements AutoCloseable {
     /** Finds the row that names the columns, and passes over columns that are not wanted. */
     public void readHeaderWith(List<String> wanted, List<String> required) throws FlowFormatException {
         columns = wanted;
-        start = TableStart.withNames(rows.buffer, 0, rows.limit, wanted);
+        start = TableStart.withNames(rows.head, 0, rows.headLength, wanted);
         String needs = "it must name the columns " + String.join(", ", required);
         if (start == null) {
             throw headerFault(withoutNames(firstLine(), wanted) + needs);
@@ -187,7 +188,7 @@ public final class CsvRows implements AutoCloseable {
     }
 
     private String firstLine() {
-        return Utf8.text(rows.buffer, 0, Math.min(rows.limit, RowSplitter.MAX_ROW_LENGTH))
+        return Utf8.text(rows.head, 0, Math.min(rows.headLength, RowSplitter.MAX_ROW_LENGTH))
                 .lines()
                 .filter(text -> !text.isBlank())
                 .findFirst()
@@ -204,11 +205,11 @@ public final class CsvRows implements AutoCloseable {
      * there all the same may name them in another order.
      */
     public int withoutHeader(IntFunction<List<String>> columnsOf) throws FlowFormatException {
-        start = TableStart.withNumbers(rows.buffer, 0, rows.limit);
+        start = TableStart.withNumbers(rows.head, 0, rows.headLength);
         if (start == null && !firstLine().isEmpty()) {
             throw fault(FlowFormatException.shown(firstLine()) + " is not a row of numbers");
         }
-        start = start == null ? new TableStart(',', null, 0, rows.limit, 0) : start;
+        start = start == null ? new TableStart(',', null, 0, rows.headLength, 0) : start;
         int skipped = start.hasIndex() ? 1 : 0;
         int fields = Math.max(0, start.fields() - skipped);
         columns = columnsOf.apply(fields);
@@ -230,10 +231,9 @@ public final class CsvRows implements AutoCloseable {
 
     /** Empty fields at the end of the first row of data; to be asked before that is read. */
     public int emptyAtEnd() {
-        int end = Math.min(rows.limit, start.end() + RowSplitter.MAX_ROW_LENGTH);
-        String line =
-                Utf8.text(rows.buffer, start.end(), end).lines().findFirst().orElse("");
-        List<String> fields = TableStart.fields(line, start.separator());
+        int end = Math.min(rows.headLength, start.end() + RowSplitter.MAX_ROW_LENGTH);
+        String line = Utf8.text(rows.head, start.end(), end).lines().findFirst().orElse("");
+        List<String> fields = new ArrayList<>(TableLine.fields(line, start.separator()));
         Collections.reverse(fields);
         return (int) fields.stream().takeWhile(String::isEmpty).count();
     }
@@ -254,7 +254,7 @@ public final class CsvRows implements AutoCloseable {
 
     private void begin(boolean hasNames, String expectedFields) {
         rows.begin(start, hasNames, columnOfField, columns.size(), expectedFields);
-        numbers = NumberForm.of(rows.buffer, start.end(), rows.limit, start.separator());
+        numbers = NumberForm.of(rows.head, start.end(), rows.headLength, start.separator());
         isPointDecimal = numbers == NumberForm.POINT || numbers == NumberForm.UNKNOWN && start.separator() == ',';
     }
 
@@ -289,7 +289,7 @@ public final class CsvRows implements AutoCloseable {
 
     private Stream<String> fieldsAhead(int field) {
         return rows.linesAhead()
-                .map(line -> TableStart.fields(line, start.separator()))
+                .map(line -> TableLine.fields(line, start.separator()))
                 .filter(fields -> fields.size() > field)
                 .map(fields -> fields.get(field));
     }

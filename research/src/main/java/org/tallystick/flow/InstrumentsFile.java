@@ -1,8 +1,9 @@
 package org.tallystick.flow;
 
+import de.siegmar.fastcsv.writer.CsvWriter;
+import de.siegmar.fastcsv.writer.LineDelimiter;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.codecs.DecimalText;
@@ -120,11 +120,10 @@ public final class InstrumentsFile {
                         || rows.stream().anyMatch(row -> !row.get(column).isEmpty()))
                 .toArray();
         rows.add(0, HEADERS);
-        StringBuilder csv = new StringBuilder();
-        for (List<String> row : rows) {
-            csv.append(Arrays.stream(used).mapToObj(row::get).collect(Collectors.joining(",", "", "\n")));
+        try (CsvWriter csv = CsvWriter.builder().lineDelimiter(LineDelimiter.LF).build(file)) {
+            rows.forEach(row ->
+                    csv.writeRecord(Arrays.stream(used).mapToObj(row::get).toList()));
         }
-        Files.write(file, csv.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     private static void readImportNotes(CsvRows rows, Instruments instruments) {
@@ -277,7 +276,7 @@ public final class InstrumentsFile {
         if (spec.isAsset()) {
             List.of(PRICE_DECIMALS, TICK_SIZE, LOT_SIZE).forEach(column -> fields.set(column, ""));
         }
-        fields.add(CsvText.field(instruments.needsMultiplier(instruments.find(spec.symbol()))));
+        fields.add(CsvText.marked(instruments.needsMultiplier(instruments.find(spec.symbol()))));
         fields.add("");
         return fields;
     }
@@ -287,18 +286,18 @@ public final class InstrumentsFile {
         int qtyDecimals = spec.qtyDecimals();
         boolean hasMaxQty = spec.maxQty() != InstrumentSpec.greatestMultiple(spec.lotSize());
         return List.of(
-                CsvText.field(spec.symbol()),
+                CsvText.marked(spec.symbol()),
                 Integer.toString(priceDecimals),
                 DecimalText.toString(spec.tickSize(), priceDecimals),
                 Integer.toString(qtyDecimals),
                 DecimalText.toString(spec.lotSize(), qtyDecimals),
-                CsvText.field(spec.name()),
+                CsvText.marked(spec.name()),
                 "SPOT".equals(spec.kindWord()) ? "" : spec.kindWord(),
                 spec.minQty() == spec.lotSize() ? "" : DecimalText.toString(spec.minQty(), qtyDecimals),
                 hasMaxQty ? DecimalText.toString(spec.maxQty(), qtyDecimals) : "",
                 spec.priceBandPct() == FlowRow.ABSENT
                         ? ""
                         : DecimalText.toString(spec.priceBandPct(), InstrumentSpec.BAND_DECIMALS),
-                CsvText.field(spec.currency()));
+                CsvText.marked(spec.currency()));
     }
 }

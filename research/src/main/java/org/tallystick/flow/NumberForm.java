@@ -58,7 +58,7 @@ public enum NumberForm {
         }
         String rows = Utf8.text(table, from, end);
         for (String line : (Iterable<String>) rows.lines().limit(ROWS)::iterator) {
-            List<String> fields = TableStart.fields(line, separator);
+            List<String> fields = TableLine.fields(line, separator);
             for (String field : fields) {
                 boolean isPoint = WITH_POINT.matcher(field).matches();
                 boolean isComma = WITH_COMMA.matcher(field).matches();

@@ -1,10 +1,10 @@
 package org.tallystick.flow;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.tallystick.base.Spelling;
 
 /**
  * Where the rows of a table begin, and how its fields are separated. In front of the header row there may be titles, comments, empty
@@ -38,8 +38,8 @@ record TableStart(char separator, List<String> names, int fields, int end, int l
     private static boolean lacksIndex(List<String> names, byte[] text, int from, int to, char separator) {
         int end = lineEnd(text, from, to);
         int next = nextLine(text, end, to);
-        List<String> first = fields(Utf8.text(text, from, end), separator);
-        List<String> second = fields(Utf8.text(text, next, lineEnd(text, next, to)), separator);
+        List<String> first = TableLine.fields(Utf8.text(text, from, end), separator);
+        List<String> second = TableLine.fields(Utf8.text(text, next, lineEnd(text, next, to)), separator);
         // One field more in a single row may also come from a decimal comma, or from a separator at its end.
         return first.size() == names.size() + 1
                 && first.get(0).equals("1")
@@ -61,7 +61,7 @@ record TableStart(char separator, List<String> names, int fields, int end, int l
             TableStart best = null;
             long most = least - 1;
             for (char separator : separators) {
-                List<String> names = fields(content, separator);
+                List<String> names = TableLine.fields(content, separator);
                 long found = names.stream()
                         .map(TableStart::key)
                         .filter(keys::contains)
@@ -86,11 +86,9 @@ record TableStart(char separator, List<String> names, int fields, int end, int l
         for (int line = 0; line <= MOST_LINES && start < to; line++) {
             int end = lineEnd(text, start, to);
             String content = Utf8.text(text, start, end);
-            char separator = content.indexOf(',') < 0 && content.strip().indexOf(' ') > 0 ? ' ' : ',';
-            for (char other : new char[] {'|', ';', '\t'}) {
-                separator = content.indexOf(other) >= 0 ? other : separator;
-            }
-            List<String> fields = fields(content, separator);
+            boolean isOneField = content.strip().indexOf(' ') < 0 && TableLine.separator(content) == TableLine.BLANK;
+            char separator = isOneField ? ',' : TableLine.separator(content);
+            List<String> fields = TableLine.fields(content, separator);
             if (fields.stream().anyMatch(TableStart::isNumber) && !isCount(fields)) {
                 before = before != null && lacksIndex(before, text, start, to, separator) ? withIndex(before) : before;
                 boolean isNamed = before != null && before.size() == fields.size();
@@ -141,27 +139,6 @@ record TableStart(char separator, List<String> names, int fields, int end, int l
         return Math.min(to, end + (isPair ? 2 : 1));
     }
 
-    /** The fields of a line, without blanks and quotes around them. */
-    static List<String> fields(String text, char separator) {
-        String line = separator == ' ' ? text.strip().replaceAll(" +", " ") : text;
-        List<String> fields = new ArrayList<>();
-        StringBuilder field = new StringBuilder();
-        boolean isQuoted = false;
-        for (int i = 0; i < line.length(); i++) {
-            char letter = line.charAt(i);
-            if (letter == '"') {
-                isQuoted = !isQuoted;
-            } else if (letter == separator && !isQuoted) {
-                fields.add(field.toString().strip());
-                field.setLength(0);
-            } else {
-                field.append(letter);
-            }
-        }
-        fields.add(field.toString().strip());
-        return fields;
-    }
-
     static boolean isName(String text, List<String> columns) {
         return !text.isEmpty() && columns.stream().map(TableStart::key).anyMatch(key(text)::equals);
     }
@@ -175,17 +152,7 @@ record TableStart(char separator, List<String> names, int fields, int end, int l
     static boolean isAlmost(String name, String known) {
         String one = key(name);
         String other = key(known);
-        int[] changes = IntStream.rangeClosed(0, other.length()).toArray();
-        for (int i = 1; i <= one.length(); i++) {
-            int diagonal = changes[0];
-            changes[0] = i;
-            for (int j = 1; j <= other.length(); j++) {
-                int change = diagonal + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
-                diagonal = changes[j];
-                changes[j] = Math.min(change, Math.min(changes[j], changes[j - 1]) + 1);
-            }
-        }
-        return changes[other.length()] <= other.length() / 4;
+        return one.length() <= 2 * other.length() && Spelling.distance(one, other) <= other.length() / 4;
     }
 
     String separatorText() {

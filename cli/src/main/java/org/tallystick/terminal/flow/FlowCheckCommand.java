@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.codecs.schema.CsvText;
+import org.tallystick.flow.TableLine;
 import org.tallystick.flow.imports.FileCheck;
 import org.tallystick.flow.imports.FileCheck.Finding;
 import org.tallystick.flow.run.FlowRun;
@@ -105,10 +105,7 @@ public final class FlowCheckCommand extends TallyCommand {
 
     /** The fields of a row that we wrote, as a reader understands them. */
     private static List<String> texts(String row) {
-        return Arrays.stream(row.split(",(?=(?:[^\"]*+\"[^\"]*+\")*+[^\"]*+$)", -1))
-                .map(field -> field.replaceAll("^\"|\"$", "").replace("\"\"", "\""))
-                .map(CsvText::unmarked)
-                .toList();
+        return TableLine.fields(row, ',').stream().map(CsvText::unmarked).toList();
     }
 
     private static String times(Finding finding) {

@@ -1,5 +1,6 @@
 package org.tallystick.terminal.money;
 
+import static org.tallystick.flow.TableLine.BLANK;
 import static org.tallystick.terminal.money.TimeColumns.PRICE;
 import static org.tallystick.terminal.money.TimeColumns.SYMBOL;
 
@@ -10,18 +11,16 @@ import java.io.Reader;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.tallystick.base.Spelling;
 import org.tallystick.flow.NumberForm;
+import org.tallystick.flow.TableLine;
 import org.tallystick.node.storage.TextInput;
 import org.tallystick.terminal.desk.Wording;
 import org.tallystick.terminal.money.PriceLine.Kind;
@@ -37,7 +36,6 @@ final class PriceTable {
     private static final int ROWS_AHEAD = 200;
     private static final List<String> COLUMNS = List.of(SYMBOL, PRICE);
     private static final Pattern NUMBER = Pattern.compile("[-+]?(\\d+[.,]?\\d*|\\.\\d+)([eE][-+]?\\d{1,2})?");
-    private static final Pattern AROUND_FIELD = Pattern.compile("^[\\s\\h\\uFEFF]+|[\\s\\h]+$");
     private static final Pattern COMMA_IN_NUMBER =
             Pattern.compile("(?:([^\\s,;|\"]+) +)?([-+]?\\d[\\d.'\\u00a0\\u202f]*(?:,[\\d.]+){1,6})");
 
@@ -146,9 +144,9 @@ final class PriceTable {
         if (isSkipped(fields)) {
             return;
         }
-        String separator = separator(text);
+        char separator = TableLine.separator(text);
         boolean isLikeRow = text.length() <= MOST_LENGTH
-                && Objects.equals(separator, separator(headerLine))
+                && separator == TableLine.separator(headerLine)
                 && fields.size() <= COLUMNS.size();
         Row row = new Row(
                 number, numbers, fields.size() == 1 ? null : fields.get(0), fields.get(fields.size() - 1), null, null);
@@ -200,7 +198,7 @@ final class PriceTable {
         Layout layout = isRepeated ? header : times.under(withoutEmptyEnd(fields(text), 1));
         header = layout;
         endsWithEmptyHeading = fields(text).size() > names.size();
-        isCommaInNumbers = separator(text) == null;
+        isCommaInNumbers = TableLine.separator(text) == BLANK;
         if (isHeader(names)) {
             long line = number;
             awaitsRow = !isRepeated && !unknown(layout).isEmpty();
@@ -222,11 +220,12 @@ final class PriceTable {
 
     private void parseRow(String text) {
         awaitsRow = false;
-        Matcher unsplit = COMMA_IN_NUMBER.matcher(stripped(text));
+        Matcher unsplit = COMMA_IN_NUMBER.matcher(TableLine.strip(text));
         boolean hasTwoReadings = unsplit.matches();
-        String separator = hasTwoReadings && isCommaInNumbers ? null : separator(text);
+        char separator = hasTwoReadings && isCommaInNumbers ? BLANK : TableLine.separator(text);
         List<String> fields = withoutEmptyEnd(
-                fields(text, separator), header == null ? 2 : header.names().size());
+                TableLine.fields(text, separator),
+                header == null ? 2 : header.names().size());
         if (header != null
                 && fields.size() == header.names().size() + 1
                 && endsWithEmptyHeading
@@ -238,7 +237,7 @@ final class PriceTable {
         String problem = problemOf(fields, layout.names());
         if (problem != null) {
             boolean mayBeDecimal =
-                    ",".equals(separator) && fields.size() > layout.names().size();
+                    separator == ',' && fields.size() > layout.names().size();
             refuse(problem + (mayBeDecimal ? " Between commas, a number with a comma must be in quotes." : ""));
             return;
         }
@@ -247,14 +246,14 @@ final class PriceTable {
         numbers.learn(fields.get((timed == null ? layout : timed).names().indexOf(PRICE)));
         Supplier<PriceLine> row = reading(layout, fields, separator);
         Supplier<PriceLine> timedRow = timed == null ? () -> null : reading(timed, fields, separator);
-        Row other = hasTwoReadings && separator != null && header == null && !layout.hasTime()
+        Row other = hasTwoReadings && separator != BLANK && header == null && !layout.hasTime()
                 ? new Row(number, numbers, unsplit.group(1), unsplit.group(2), null, null)
                 : null;
-        ahead.add(() -> row.get().withOtherReadings(other == null ? null : other.priced(null), timedRow.get()));
+        ahead.add(() -> row.get().withOtherReadings(other == null ? null : other.priced(BLANK), timedRow.get()));
     }
 
     /** The row is read when it is released, so that the rows ahead help to find the time column. */
-    private Supplier<PriceLine> reading(Layout layout, List<String> fields, String separator) {
+    private Supplier<PriceLine> reading(Layout layout, List<String> fields, char separator) {
         long line = number;
         PriceNumbers prices = numbers;
         List<String> columns = layout.names();
@@ -299,13 +298,13 @@ final class PriceTable {
     private record Row(
             long number, PriceNumbers numbers, String symbol, String written, PriceTime time, String remark) {
         /** Where the decimal mark is a comma, tables have another separator. */
-        PriceLine priced(String separator) {
+        PriceLine priced(char separator) {
             BigDecimal price = numbers.read(written);
-            if (price == null && ",".equals(separator)) {
+            if (price == null && separator == ',') {
                 price = numbers.readWithPoint(written);
             }
             String problem = price == null ? numbers.problem(written) : null;
-            if (price == null && separator == null) {
+            if (price == null && separator == BLANK) {
                 price = numbers.readWithPoint(written);
             }
             boolean isInDoubt = problem != null || numbers.dropsPoint(written);
@@ -329,36 +328,15 @@ final class PriceTable {
 
     /** The expected fields stay: in "700," the symbol must not become the price. */
     private static List<String> withoutEmptyEnd(List<String> fields, int expected) {
-        while (fields.size() > expected && fields.get(fields.size() - 1).isEmpty()) {
-            fields.remove(fields.size() - 1);
+        int count = fields.size();
+        while (count > expected && fields.get(count - 1).isEmpty()) {
+            count--;
         }
-        return fields;
-    }
-
-    /** The first of tab, semicolon, bar and comma that the line has outside quotes, or null. */
-    private static String separator(String line) {
-        String bare = line.replaceAll("\"[^\"]*\"", "");
-        return Stream.of("\t", ";", "|", ",").filter(bare::contains).findFirst().orElse(null);
+        return fields.subList(0, count);
     }
 
     private static List<String> fields(String line) {
-        return fields(line, separator(line));
-    }
-
-    /** A line without a separator is split at spaces. */
-    private static List<String> fields(String line, String separator) {
-        String[] parts = (separator == null ? stripped(line) : line)
-                .split(
-                        (separator == null ? " +" : Pattern.quote(separator)) + "(?=(?:[^\"]*+\"[^\"]*+\")*+[^\"]*+$)",
-                        -1);
-        return Stream.of(parts)
-                .map(PriceTable::stripped)
-                .map(field -> field.matches("\".*\"") ? stripped(field.substring(1, field.length() - 1)) : field)
-                .collect(Collectors.toCollection(ArrayList::new));
-    }
-
-    private static String stripped(String text) {
-        return AROUND_FIELD.matcher(text).replaceAll("");
+        return TableLine.fields(line, TableLine.separator(line));
     }
 
     private void refuse(String problem) {

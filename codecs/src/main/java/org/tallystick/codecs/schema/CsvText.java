@@ -23,9 +23,14 @@ public final class CsvText {
         return at < text.length() && FORMULA_STARTS.indexOf(text.charAt(at)) >= 0;
     }
 
+    /** A text with the apostrophe if it needs one, for a writer that adds the quotes. */
+    public static String marked(String text) {
+        return needsMark(text) ? MARK + text : text;
+    }
+
     /** A text as a field: with the apostrophe and in double quotes, each where it is needed. */
     public static String field(String text) {
-        String marked = needsMark(text) ? MARK + text : text;
+        String marked = marked(text);
         for (int i = 0; i < text.length(); i++) {
             char character = text.charAt(i);
             if (character == ',' || character == '"' || character < ' ') {

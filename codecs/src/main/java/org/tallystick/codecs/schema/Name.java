@@ -27,7 +27,7 @@ public record Name(String text, byte[] json, byte[] csv, int participantId, int 
     }
 
     private static byte[] csv(String text) {
-        String marked = CsvText.needsMark(text) ? CsvText.MARK + text : text;
+        String marked = CsvText.marked(text);
         return new ByteText(text.length() + 2).csv(marked).toString().getBytes(StandardCharsets.UTF_8);
     }
 
