@@ -2,11 +2,10 @@ package org.tallystick.flow;
 
 import java.time.DateTimeException;
 import java.time.LocalDate;
-import java.time.Month;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,21 +21,18 @@ final class TimeText {
     private static final long DAY_S = TimeUnit.DAYS.toSeconds(1);
     static final String UNDEFINED = "18446744073709551615";
 
-    /** Dates of spreadsheets in several countries, of FIX, and with the English name of the month. */
-    private static final List<Pattern> FORMS = Stream.of(
-                    "(?<year>\\d{4})([-/.])(?<month>\\d{1,2})\\2(?<day>\\d{1,2})[T ]",
-                    "(?<day>\\d{1,2})\\.(?<month>\\d{1,2})\\.(?<year>\\d{4}) ",
-                    "(?<year>\\d{4})(?<month>\\d{2})(?<day>\\d{2})[-T ]",
-                    "(?:\\p{Alpha}{3}, )?(?<day>\\d{1,2})[- ](?<month>\\p{Alpha}{3,9})[- ](?<year>\\d{4}),? ",
-                    "(?<month>\\p{Alpha}{3,9}) (?<day>\\d{1,2}),? (?<year>\\d{4}),? ")
-            .map(date -> Pattern.compile(date + "(?<hour>\\d{1,2})(?<rest>:\\d{2}.*)"))
-            .toList();
+    private static final Pattern WITH_CENTURY = Pattern.compile("\\d{4}");
 
     /** Of the numbers, as the first one tells; null before. */
     private TimeUnit unit;
 
     private String date = "";
     private long dateS;
+
+    /** The last date that was not in the usual form, and its day; null if that is unclear. */
+    private String otherDate;
+
+    private LocalDate otherDay;
 
     /** Unit that makes a number a time of our century; nanoseconds if none does, as for a clock that began at 0. */
     static TimeUnit unitOf(long number) {
@@ -128,35 +124,22 @@ final class TimeText {
     }
 
     /** The same time, written as 2024-06-10 13:30:00; the text itself if it has no known form. */
-    private static String inUsualForm(String text) {
-        for (Pattern form : FORMS) {
-            Matcher parts = form.matcher(text);
-            if (parts.matches()) {
-                return parts.group("year")
-                        + '-'
-                        + twoDigits(numberOfMonth(parts.group("month")))
-                        + '-'
-                        + twoDigits(parts.group("day"))
-                        + ' '
-                        + twoDigits(parts.group("hour"))
-                        + parts.group("rest");
-            }
+    private String inUsualForm(String text) {
+        WrittenTime parts = WrittenTime.of(text);
+        if (parts == null || parts.date() == null) {
+            return text;
         }
-        return text;
-    }
-
-    /** A number or an unknown name stays as it is. */
-    private static String numberOfMonth(String written) {
-        String name = written.toUpperCase(Locale.ROOT);
-        return Stream.of(Month.values())
-                .filter(month -> month.name().startsWith(name))
-                .findFirst()
-                .map(month -> String.valueOf(month.getValue()))
-                .orElse(written);
-    }
-
-    private static String twoDigits(String number) {
-        return number.length() == 1 ? "0" + number : number;
+        if (!parts.date().equals(otherDate)) {
+            otherDate = parts.date();
+            Stream<DateTimeFormatter> dotted = Stream.of(WrittenTime.DAY_FIRST).filter(form -> otherDate.contains("."));
+            otherDay = Stream.concat(dotted, WrittenTime.CLEAR_DATES.stream())
+                    .map(form -> WrittenTime.day(otherDate, form))
+                    .filter(day ->
+                            day != null && WITH_CENTURY.matcher(otherDate).find())
+                    .findFirst()
+                    .orElse(null);
+        }
+        return otherDay == null ? text : otherDay + " " + parts.time() + " " + parts.zone();
     }
 
     private static long number(String text, int at, int below) {

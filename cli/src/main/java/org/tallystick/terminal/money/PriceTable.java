@@ -28,7 +28,8 @@ import org.tallystick.terminal.money.TimeColumns.Layout;
 
 /**
  * Parses a price feed: lines with a symbol and a price, or with a price alone, and perhaps a time. A header may name other columns, and
- * titles may stand above it. Unlike a flow's reader, it never waits for a pipe's next line.
+ * titles may stand above it. Lines, numbers and times are read as in a flow. But a flow's reader fixes one layout
+ * from its first rows and stops at a bad row, while this one takes each line as it arrives, and continues.
  */
 final class PriceTable {
     private static final int MOST_LENGTH = 1024;

@@ -12,27 +12,21 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
-import java.time.format.ResolverStyle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.tallystick.flow.NumberForm;
+import org.tallystick.flow.WrittenTime;
 
 /**
  * Reads the times of one price feed. Unlike those of a flow, they should be near the present, which settles a missing
  * zone or date, and the order of day and month.
  */
 final class PriceTimes {
-    private static final Pattern CLOCK = Pattern.compile(
-            "(?:(?<date>.*?)[T_ :-]+)??(?<hour>\\d{1,2}):(?<minute>\\d\\d)(?::(?<second>\\d\\d)(?:[.,](?<part>\\d{1,9})\\d*)?)?"
-                    + " ?(?<half>[AP]M\\b)? ?(?<zone>.*?) ?(?<year>(?<= )\\d{4})?",
-            Pattern.CASE_INSENSITIVE);
     private static final Pattern COMPACT =
             Pattern.compile("(20\\d{6})[T_ -]?(\\d\\d)(\\d\\d)(?:(\\d\\d)(\\d{3}|\\.\\d+)?)?(\\D.*)?");
     private static final Pattern COMPACT_DATE = Pattern.compile("(20\\d\\d)(\\d\\d)(\\d\\d)");
@@ -40,13 +34,7 @@ final class PriceTimes {
     private static final Pattern UNIX_TIME =
             Pattern.compile("[12]\\d{9}(\\d{3}){0,3}([.,]\\d+)?|[12]\\.\\d{4,}[eE]\\+?(0?9|12|15|18)");
     private static final Pattern SPACES = Pattern.compile("\\h+");
-    private static final DateTimeFormatter ZONE_NAME = format("z");
-    private static final List<DateTimeFormatter> DATES = Stream.of(
-                    "uuuu M d", "uuuu MMM d", "d [MMMM][MMM] [uuuu][uu]", "[MMMM][MMM] d [uuuu][uu]")
-            .map(PriceTimes::format)
-            .toList();
-    private static final DateTimeFormatter DAY_FIRST = format("d M [uuuu][uu]");
-    private static final DateTimeFormatter MONTH_FIRST = format("M d [uuuu][uu]");
+    private static final DateTimeFormatter ZONE_NAME = WrittenTime.format("z");
 
     /** Spreadsheets count days from here. The range is that of the years 2009 to 2064. */
     private static final LocalDateTime DAY_ZERO = LocalDate.of(1899, 12, 30).atStartOfDay();
@@ -65,7 +53,7 @@ final class PriceTimes {
 
     private final InstantSource clock;
     private final List<ZoneId> zones;
-    private List<DateTimeFormatter> dayOrders = List.of(DAY_FIRST, MONTH_FIRST);
+    private List<DateTimeFormatter> dayOrders = List.of(WrittenTime.DAY_FIRST, WrittenTime.MONTH_FIRST);
     private String lastDate;
     private List<LocalDate> lastDays;
     private LocalDateTime lastTimeOfDay = LocalDate.EPOCH.atStartOfDay();
@@ -76,14 +64,6 @@ final class PriceTimes {
     PriceTimes(InstantSource clock, List<ZoneId> zones) {
         this.clock = clock;
         this.zones = zones;
-    }
-
-    private static DateTimeFormatter format(String pattern) {
-        return new DateTimeFormatterBuilder()
-                .parseCaseInsensitive()
-                .appendPattern(pattern)
-                .toFormatter(Locale.US)
-                .withResolverStyle(ResolverStyle.STRICT);
     }
 
     /** Whether a field has a time of day, and so is neither a price nor a symbol. */
@@ -118,8 +98,8 @@ final class PriceTimes {
             String part = compact.group(5) == null ? "" : "." + compact.group(5).replace(".", "");
             return parse(compact.replaceFirst("$1 $2:$3" + (compact.group(4) == null ? "" : ":$4") + part + "$6"));
         }
-        Matcher parts = CLOCK.matcher(text);
-        if (parts.matches()) {
+        WrittenTime parts = WrittenTime.of(text);
+        if (parts != null) {
             return ofClock(parts);
         }
         if (text.isEmpty()) {
@@ -164,20 +144,11 @@ final class PriceTimes {
         return new PriceTime(isToday ? now : end.instant(), end.order(), false);
     }
 
-    private PriceTime ofClock(Matcher parts) {
-        int hour = Integer.parseInt(parts.group("hour"));
-        String half = parts.group("half");
-        LocalTime time = LocalTime.of(
-                half == null ? hour : hour % 12 + ("PM".equalsIgnoreCase(half) ? 12 : 0),
-                Integer.parseInt(parts.group("minute")),
-                Integer.parseInt(Objects.toString(parts.group("second"), "0")),
-                new BigDecimal("0." + Objects.toString(parts.group("part"), ""))
-                        .movePointRight(9)
-                        .intValue());
-        ZoneId zone = zone(parts.group("zone"));
-        if (parts.group("date") != null) {
-            String date = parts.group("date") + " " + Objects.toString(parts.group("year"), "");
-            return nearest(days(date.strip()).stream().map(time::atDate).toList(), zone);
+    private PriceTime ofClock(WrittenTime parts) {
+        LocalTime time = parts.time();
+        ZoneId zone = zone(parts.zone());
+        if (parts.date() != null) {
+            return nearest(days(parts.date()).stream().map(time::atDate).toList(), zone);
         }
 
         LocalDateTime earliest = lastTimeOfDay.minus(DISORDER);
@@ -203,31 +174,19 @@ final class PriceTimes {
     /** The readings of a date. One like 13/01/2030 shows how the later ones are written. */
     private List<LocalDate> days(String date) {
         if (!date.equals(lastDate)) {
-            String words = COMPACT_DATE
-                    .matcher(date)
-                    .replaceFirst("$1 $2 $3")
-                    .replaceFirst("(?i)^(mon|tue|wed|thu|fri|sat|sun)[a-z]*", "")
-                    .replaceAll("[-/., 年月日]+", " ")
-                    .strip();
-            List<DateTimeFormatter> fitting = (date.contains(".") ? List.of(DAY_FIRST) : dayOrders)
-                    .stream().filter(form -> day(form, words) != null).toList();
+            List<DateTimeFormatter> fitting = (date.contains(".") ? List.of(WrittenTime.DAY_FIRST) : dayOrders)
+                    .stream()
+                            .filter(form -> WrittenTime.day(date, form) != null)
+                            .toList();
             dayOrders = fitting.isEmpty() ? dayOrders : fitting;
             lastDate = date;
-            lastDays = (fitting.isEmpty() ? DATES : fitting)
+            lastDays = (fitting.isEmpty() ? WrittenTime.CLEAR_DATES : fitting)
                     .stream()
-                            .map(form -> day(form, words))
+                            .map(form -> WrittenTime.day(date, form))
                             .filter(Objects::nonNull)
                             .toList();
         }
         return lastDays;
-    }
-
-    private static LocalDate day(DateTimeFormatter form, String words) {
-        try {
-            return LocalDate.parse(words, form);
-        } catch (DateTimeException e) {
-            return null;
-        }
     }
 
     private PriceTime nearest(List<LocalDateTime> times, ZoneId written) {

@@ -38,6 +38,7 @@ import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Topic;
 import org.tallystick.codecs.types.TransferKind;
+import org.tallystick.flow.SortedRows;
 import org.tallystick.terminal.console.EngineTimeConverter;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.desk.AboutAccounts;
@@ -299,8 +300,8 @@ public final class StatementCommand extends AboutAccounts {
 
     /** A feed process has a history for each participant. All must end with the same event. */
     private void readViews(List<Integer> owners) throws IOException {
-        try (SortedLines lines = new SortedLines()) {
-            csvRows = row -> lines.add(row.rank(), csv(row));
+        try (SortedRows<RankedLine> lines = RankedLine.sorter()) {
+            csvRows = row -> new RankedLine(row.rank(), csv(row)).addTo(lines);
             for (int owner : owners) {
                 try (MarketFeed feed = new MarketFeed().viewOf(owner)) {
                     feed.tap(new Movements(feed, entry -> {
@@ -312,7 +313,9 @@ public final class StatementCommand extends AboutAccounts {
                     desk().read(feed, err());
                 }
             }
-            lines.drainTo(out()::println);
+            for (RankedLine line = lines.next(); line != null; line = lines.next()) {
+                out().println(line.text());
+            }
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.RowDetail.Recorded.Kind;
+import org.tallystick.flow.SortedRows;
 import org.tallystick.flow.imports.ImportCounts;
 import org.tallystick.flow.imports.JsonLines;
 import org.tallystick.flow.imports.internal.SideFile;

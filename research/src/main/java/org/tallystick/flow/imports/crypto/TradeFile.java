@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.flow.FlowFormatException;
+import org.tallystick.flow.SortedRows;
 import org.tallystick.flow.imports.ImportCounts;
 import org.tallystick.flow.imports.ImportedMarket;
 import org.tallystick.flow.imports.Outcome;

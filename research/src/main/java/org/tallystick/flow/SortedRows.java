@@ -1,4 +1,4 @@
-package org.tallystick.flow.imports.crypto;
+package org.tallystick.flow;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -22,12 +22,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import org.tallystick.codecs.InternalApi;
 
 /**
  * A stable merge sort for more rows than the memory holds. Sorted runs wait in a temporary file, and each keeps only its
  * first row in memory until that is due. Add all rows, and then take them.
  */
-final class SortedRows<T> implements Closeable {
+@InternalApi
+public final class SortedRows<T> implements Closeable {
     private static final int RUN_ROWS = 1 << 15;
     private static final int BUFFER_BYTES = 1 << 12;
 
@@ -40,14 +42,14 @@ final class SortedRows<T> implements Closeable {
     private FileChannel file;
 
     /** The form of a row in the temporary file. */
-    interface Codec<T> {
+    public interface Codec<T> {
         void write(T row, DataOutput out) throws IOException;
 
         T read(DataInput in) throws IOException;
     }
 
     /** The temporary file is made in the folder. */
-    SortedRows(Path folder, Comparator<T> order, Codec<T> codec) {
+    public SortedRows(Path folder, Comparator<T> order, Codec<T> codec) {
         this.folder = folder;
         this.order = order;
         this.codec = codec;
@@ -55,7 +57,7 @@ final class SortedRows<T> implements Closeable {
                 Comparator.<Run, T>comparing(run -> run.head, order).thenComparingLong(run -> run.start));
     }
 
-    void add(T row) throws IOException {
+    public void add(T row) throws IOException {
         unwritten.add(row);
         if (unwritten.size() == RUN_ROWS) {
             writeRun();
@@ -82,7 +84,7 @@ final class SortedRows<T> implements Closeable {
     }
 
     /** The next row in order; null at the end. */
-    T next() throws IOException {
+    public T next() throws IOException {
         if (!unwritten.isEmpty()) {
             writeRun();
         }
@@ -98,14 +100,14 @@ final class SortedRows<T> implements Closeable {
     }
 
     /** Writes a number that may be null. */
-    static void writeNumber(BigDecimal number, DataOutput out) throws IOException {
+    public static void writeNumber(BigDecimal number, DataOutput out) throws IOException {
         byte[] digits = number == null ? new byte[0] : number.unscaledValue().toByteArray();
         out.writeShort(digits.length);
         out.write(digits);
         out.writeShort(number == null ? 0 : number.scale());
     }
 
-    static BigDecimal readNumber(DataInput in) throws IOException {
+    public static BigDecimal readNumber(DataInput in) throws IOException {
         byte[] digits = new byte[in.readShort()];
         in.readFully(digits);
         int scale = in.readShort();
