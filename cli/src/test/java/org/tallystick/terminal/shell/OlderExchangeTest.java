@@ -107,7 +107,7 @@ final class OlderExchangeTest {
                     "money freezes",
                     "money freeze CY",
                     "capacity show",
-                    "participant close DI --check",
+                    "participant close DI",
                     "participant add EVE --roles signup",
                     "instrument rename GAS OIL",
                     "money funding-terms GAS --every 8h")) {
