@@ -3,6 +3,7 @@ package org.tallystick.client.trading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -105,7 +106,8 @@ final class VenueMoney {
                 .exceptionallyCompose(cause -> CompletableFuture.failedFuture(failureOf(cause)));
     }
 
-    private TradingException failureOf(Throwable cause) {
+    private TradingException failureOf(Throwable thrown) {
+        Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
         return venue.failure() == null ? new TradingException(cause.getMessage()) : venue.failure();
     }
 
