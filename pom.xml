@@ -27,7 +27,7 @@
     <module>archive-tools/store</module>
     <module>archive-tools</module>
     <module>gateway</module>
-    <module>venue</module>
+    <module>supervisor</module>
     <module>venue-simulator</module>
     <module>perf</module>
     <module>cli</module>
@@ -159,7 +159,7 @@
       </dependency>
       <dependency>
         <groupId>org.tallystick</groupId>
-        <artifactId>tallystick-venue</artifactId>
+        <artifactId>tallystick-supervisor</artifactId>
         <version>${project.version}</version>
       </dependency>
 

@@ -75,7 +75,7 @@
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>
-      <artifactId>tallystick-venue</artifactId>
+      <artifactId>tallystick-supervisor</artifactId>
     </dependency>
     <dependency>
       <groupId>org.tallystick</groupId>

@@ -74,8 +74,8 @@ class ModuleArrowsTest {
                     "metrics codecs client-api admin store gateway-common",
                     "org.eclipse.jetty com.sun.management" + JACKSON),
             new Arrows(
-                    "venue",
-                    "venue",
+                    "supervisor",
+                    "supervisor",
                     "codecs node client-api admin embedded store archive-tools gateway-common",
                     JACKSON),
             new Arrows(
@@ -88,7 +88,7 @@ class ModuleArrowsTest {
                     "cli",
                     "terminal",
                     "metrics codecs engine node client-api embedded flow connector store archive-tools feed gateway fix perf"
-                            + " admin gateway-common binary venue",
+                            + " admin gateway-common binary supervisor",
                     "org.HdrHistogram picocli org.jline me.tongfei.progressbar ch.qos.logback quickfix" + JACKSON));
 
     private static final String FOR_ALL = "java javax org.w3c.dom org.xml.sax org.agrona ";
