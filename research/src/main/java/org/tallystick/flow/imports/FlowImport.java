@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.agrona.IoUtil;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.flow.CsvFile;
 import org.tallystick.flow.CsvRows;
@@ -75,7 +76,7 @@ public final class FlowImport {
         try {
             Files.deleteIfExists(flow);
             Summary summary = write(draft, log);
-            Files.move(draft, flow);
+            AtomicFile.rename(draft, flow);
             return summary;
         } finally {
             Files.deleteIfExists(draft);
