@@ -40,7 +40,7 @@ final class Continuity {
         checkNotPurged("log", node.log(), last.log());
         checkNotPurged("events", node.events(), last.events());
         long committed = node.committed();
-        long eventsEnd = eventsEnd();
+        long eventsEnd = EventReader.end(node).position();
         compare(node.events(), backup.events(), eventsEnd);
         compare(node.log(), backup.log(), committed);
         return clusterId != 0
@@ -106,13 +106,6 @@ final class Continuity {
                     "%s has purged what %s still lacks: the backup holds the %s up to position %,d,"
                             + " the node from %,d. Name a node that still has it, or begin a new backup in another folder",
                     node.name(), backup.name(), what, part.end(), recording.startPosition()));
-        }
-    }
-
-    private long eventsEnd() {
-        try (EventReader reader = new EventReader(node)) {
-            reader.seekEnd();
-            return reader.position();
         }
     }
 

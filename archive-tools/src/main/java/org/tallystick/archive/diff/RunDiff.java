@@ -46,7 +46,7 @@ public final class RunDiff {
         if (events == null) {
             throw new StorageException(node.name() + " has no event stream: nothing was recorded there yet");
         }
-        return new RunStream(node.name(), node.frames(events, events.startPosition(), Long.MAX_VALUE));
+        return new RunStream(node.name(), node.frames(events));
     }
 
     /** Position at which the recorded events of a node end, as far as that is known without reading them. */

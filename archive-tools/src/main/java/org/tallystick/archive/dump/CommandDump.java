@@ -61,30 +61,23 @@ public record CommandDump(NodeSource node, DumpFilter filter, DumpFormat format)
 
     private long from() {
         long from = filter.fromPosition;
-        try (EventReader reader = new EventReader(node)) {
-            if (filter.fromSeq > 1) {
-                reader.seekSeq(filter.fromSeq);
-                from = Math.max(from, orEnd(reader.logPositionBehind()));
-            }
-            if (filter.fromTimeNs > Long.MIN_VALUE) {
-                reader.seekEngineTime(filter.fromTimeNs);
-                from = Math.max(from, reader.logPositionBefore() + 1);
-            }
+        if (filter.fromSeq > 1) {
+            from = Math.max(from, causeOf(filter.fromSeq));
+        }
+        if (filter.fromTimeNs > Long.MIN_VALUE) {
+            from = Math.max(
+                    from, EventReader.atEngineTime(node, filter.fromTimeNs).logPositionBefore() + 1);
         }
         return from;
     }
 
     private long to() {
-        if (filter.toSeq == Long.MAX_VALUE) {
-            return Long.MAX_VALUE;
-        }
-        try (EventReader reader = new EventReader(node)) {
-            reader.seekSeq(filter.toSeq);
-            return orEnd(reader.logPositionBehind());
-        }
+        return filter.toSeq == Long.MAX_VALUE ? Long.MAX_VALUE : causeOf(filter.toSeq);
     }
 
-    private static long orEnd(long position) {
+    /** Log position of the entry that caused an event; the end if there is no such event yet. */
+    private long causeOf(long seq) {
+        long position = EventReader.atSeq(node, seq).logPositionBehind();
         return position == EventReader.UNKNOWN ? Long.MAX_VALUE : position;
     }
 }

@@ -77,8 +77,7 @@ final class Definitions {
     private static long read(NodeSource node, Recording recording, Names names) {
         MessageHeaderDecoder header = new MessageHeaderDecoder();
         long lastSeq = DAMAGED;
-        try (RecordedMessages messages =
-                new RecordedMessages(node.frames(recording, recording.startPosition(), Long.MAX_VALUE))) {
+        try (RecordedMessages messages = new RecordedMessages(node.frames(recording))) {
             while (messages.next()) {
                 DirectBuffer buffer = messages.buffer();
                 int offset = messages.offset();

@@ -17,7 +17,7 @@ public record EventDump(NodeSource node, DumpFilter filter, DumpFormat format) {
         try (EventReader reader = new EventReader(node, rows).topics(topics(filter))) {
             long first = firstSeq(reader);
             Definitions.before(node, first, rows.names, progress);
-            long end = end();
+            long end = EventReader.end(node).position();
             reader.seekSeq(first);
             int frames = 0;
             while (!rows.isDone && reader.next()) {
@@ -46,12 +46,5 @@ public record EventDump(NodeSource node, DumpFilter filter, DumpFormat format) {
             first = Math.max(first, reader.nextSeq());
         }
         return first;
-    }
-
-    private long end() {
-        try (EventReader end = new EventReader(node)) {
-            end.seekEnd();
-            return end.position();
-        }
     }
 }

@@ -76,9 +76,7 @@ public final class EventTail {
     public DumpResult show(NodeSource node, long fromSeq, long last) {
         long first = prepare(node, fromSeq, last);
         try (EventReader reader = reader(node, first)) {
-            while (!isOver() && reader.nextSeq() < nextSeq && reader.next()) {
-                // The rows are written on the way.
-            }
+            reader.readWhile(() -> !isOver() && reader.nextSeq() < nextSeq);
             output.flush();
             rows.matcher.checkUnambiguous();
             return new DumpResult(output.rows(), reader.damage());
@@ -206,10 +204,7 @@ public final class EventTail {
 
     /** Learns what was defined before the first event to be written, and gives its number. */
     private long prepare(NodeSource node, long fromSeq, long last) {
-        try (EventReader reader = new EventReader(node)) {
-            reader.seekEnd();
-            nextSeq = reader.nextSeq();
-        }
+        nextSeq = EventReader.end(node).nextSeq();
         long first = fromSeq;
         if (fromSeq == LAST) {
             first = countsTopics ? lastOfTopics(node, last) : Math.max(1, nextSeq - last);
@@ -241,9 +236,7 @@ public final class EventTail {
             try (EventReader reader = new EventReader(node, handler)
                     .topics(filter.topics == 0 ? FrameReader.ALL_TOPICS : filter.topics)) {
                 reader.seekSeq(begin);
-                while (reader.nextSeq() < nextSeq && reader.next()) {
-                    // The last ones are kept.
-                }
+                reader.readThrough(nextSeq - 1);
             }
         }
         return found.isEmpty() ? nextSeq : found.peek();

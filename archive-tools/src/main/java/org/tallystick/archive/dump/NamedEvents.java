@@ -35,10 +35,7 @@ public final class NamedEvents {
         Definitions.before(node, fromSeq, at.names(), JobProgress.NONE);
         try (EventReader reader = new EventReader(node, at.handler(toSeq, visitor))) {
             reader.seekSeq(fromSeq);
-            boolean hasMore = true;
-            while (hasMore && reader.nextSeq() <= toSeq) {
-                hasMore = reader.next();
-            }
+            reader.readThrough(toSeq);
             return reader.damage();
         }
     }

@@ -35,13 +35,11 @@ record FileOrigin(long beginNs, long nextSeq, long runningHash) {
         if (origin == null || origin.beginNs != beginNs(node)) {
             return;
         }
-        try (EventReader reader = new EventReader(node)) {
-            reader.seekSeq(origin.nextSeq);
-            if (reader.nextSeq() != origin.nextSeq || reader.runningHash() != origin.runningHash) {
-                throw new ExportException(file + " has events up to " + (origin.nextSeq - 1) + " that " + node.name()
-                        + " does not have: the node is behind, or has a diverged history, as after a restore from a"
-                        + " backup. No file was changed. Export into another folder, or remove the old files");
-            }
+        EventReader.Point found = EventReader.atSeq(node, origin.nextSeq);
+        if (found.nextSeq() != origin.nextSeq || found.runningHash() != origin.runningHash) {
+            throw new ExportException(file + " has events up to " + (origin.nextSeq - 1) + " that " + node.name()
+                    + " does not have: the node is behind, or has a diverged history, as after a restore from a"
+                    + " backup. No file was changed. Export into another folder, or remove the old files");
         }
     }
 

@@ -21,7 +21,7 @@ public record RecordedEvents(NodeSource node) {
 
     /** Reads until the end, the end of the feed or a stop; returns what ended the reading early, or null. */
     String read(ExportFeed feed, JobProgress progress, BooleanSupplier isStopped) {
-        long lastSeq = lastSeq();
+        long lastSeq = EventReader.end(node).nextSeq() - 1;
         try (EventReader reader = new EventReader(node, feed)) {
             seek(reader, feed.begin());
             for (long frames = 0; !feed.isOver(); frames++) {
@@ -52,7 +52,7 @@ public record RecordedEvents(NodeSource node) {
             return;
         }
         to.checkCluster(EventReader.clusterId(node));
-        long lastSeq = lastSeq();
+        long lastSeq = EventReader.end(node).nextSeq() - 1;
         if (lastSeq < to.lastSeq()) {
             throw new ExportException("the event stream of " + node.name() + " ends with event " + lastSeq
                     + ", the store was fed up to event " + to.lastSeq()
@@ -61,12 +61,5 @@ public record RecordedEvents(NodeSource node) {
                     + " one");
         }
         to.checkHistory(reader.seekAfter(to.place()));
-    }
-
-    private long lastSeq() {
-        try (EventReader reader = new EventReader(node)) {
-            reader.seekEnd();
-            return reader.nextSeq() - 1;
-        }
     }
 }

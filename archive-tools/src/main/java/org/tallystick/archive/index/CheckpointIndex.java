@@ -118,11 +118,9 @@ public final class CheckpointIndex {
 
     /** A node that only lags has no event that is newer than a state ahead of it. */
     private boolean endsLaterThan(Checkpoint state) {
-        try (EventReader reader = new EventReader(node)) {
-            reader.seekEnd();
-            return reader.nextSeq() <= state.eventSeq()
-                    && ClockResetRules.isLater(reader.logTimeNs(), state.logTimeNs(), System.currentTimeMillis());
-        }
+        EventReader.Point end = EventReader.end(node);
+        return end.nextSeq() <= state.eventSeq()
+                && ClockResetRules.isLater(end.logTimeNs(), state.logTimeNs(), System.currentTimeMillis());
     }
 
     /** A folder with other files is no index. */

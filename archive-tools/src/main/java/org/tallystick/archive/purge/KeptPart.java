@@ -43,17 +43,15 @@ public record KeptPart(String text, long bytes, Duration age) {
         if (equals(NOTHING)) {
             return new Bound(reason, Bound.NONE, Bound.NONE);
         }
-        try (EventReader last = new EventReader(node)) {
-            last.seekEnd();
-            long term = EventReader.lastTerm(node.events(), each -> keepsEnough(node, each, last));
-            FrameStart first = FrameStart.ofTerm(node, term);
-            return first != null && keepsEnough(node, term, last)
-                    ? new Bound(reason, first.logPosition, first.position)
-                    : new Bound(reason, 0, 0);
-        }
+        EventReader.Point last = EventReader.end(node);
+        long term = EventReader.lastTerm(node.events(), each -> keepsEnough(node, each, last));
+        FrameStart first = FrameStart.ofTerm(node, term);
+        return first != null && keepsEnough(node, term, last)
+                ? new Bound(reason, first.logPosition, first.position)
+                : new Bound(reason, 0, 0);
     }
 
-    private boolean keepsEnough(NodeSource node, long term, EventReader last) {
+    private boolean keepsEnough(NodeSource node, long term, EventReader.Point last) {
         FrameStart first = term * node.events().termLength() < last.position() ? FrameStart.ofTerm(node, term) : null;
         return first != null
                 && last.position() - first.position + last.logPositionBefore() - first.logPosition >= bytes
@@ -61,7 +59,7 @@ public record KeptPart(String text, long bytes, Duration age) {
     }
 
     /** A term that a wrong clock has dated after the record's end is as old as the next one with a right date. */
-    private boolean isOld(NodeSource node, long term, EventReader last) {
+    private boolean isOld(NodeSource node, long term, EventReader.Point last) {
         long nowNs = Math.min(last.logTimeNs(), TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
         for (long each = term; each * node.events().termLength() < last.position(); each++) {
             FrameStart first = FrameStart.ofTerm(node, each);

@@ -59,10 +59,8 @@ public record PurgeConsent(long log, long events, long eventSeq, long runningHas
     }
 
     private boolean isOfHistoryOf(NodeSource member) {
-        try (EventReader reader = new EventReader(member)) {
-            reader.seekSeq(eventSeq + 1);
-            return eventSeq > 0 && reader.nextSeq() == eventSeq + 1 && reader.runningHash() == runningHash;
-        }
+        EventReader.Point next = EventReader.atSeq(member, eventSeq + 1);
+        return eventSeq > 0 && next.nextSeq() == eventSeq + 1 && next.runningHash() == runningHash;
     }
 
     /** The content of the {@link #PAGE}. */

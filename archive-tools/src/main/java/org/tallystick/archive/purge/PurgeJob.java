@@ -104,12 +104,10 @@ public record PurgeJob(RemoteExchange exchange, Path seal, KeptPart keep) {
     /** The events that a seal no longer needs. Until it has followed a restore, it counts lost ones, so none may go. */
     public static long sealedEvents(SealState state, NodeSource backup) {
         state.origin().requireCluster(EventReader.clusterId(backup));
-        try (EventReader reader = new EventReader(backup)) {
-            reader.seekSeq(state.size() + 1);
-            boolean isSameHistory = reader.nextSeq() > state.size()
-                    ? reader.runningHash() == state.place().runningHash()
-                    : reader.logTimeNs() <= state.logTimeNs();
-            return isSameHistory ? state.size() : 0;
-        }
+        EventReader.Point next = EventReader.atSeq(backup, state.size() + 1);
+        boolean isSameHistory = next.nextSeq() > state.size()
+                ? next.runningHash() == state.place().runningHash()
+                : next.logTimeNs() <= state.logTimeNs();
+        return isSameHistory ? state.size() : 0;
     }
 }

@@ -112,19 +112,15 @@ public record PurgePlan(List<Removal> removals, Bound log, Bound events) {
             return new Bound("member " + id + ", which has fewer than two snapshots", 0, 0);
         }
         long position = snapshots.get(SNAPSHOTS_NEEDED - 1).logPosition();
-        try (EventReader reader = new EventReader(member)) {
-            reader.seekLogPosition(position);
-            // A start checks a snapshot against the last frame before it.
-            return new Bound("the older of two snapshots of member " + id, position, reader.position() - 1);
-        }
+        // A start checks a snapshot against the last frame before it.
+        long events = EventReader.atLogPosition(member, position).position() - 1;
+        return new Bound("the older of two snapshots of member " + id, position, events);
     }
 
     private static Bound ofReader(Reader reader, NodeSource member) {
-        try (EventReader events = new EventReader(member)) {
-            events.seekSeq(reader.lastSeq + 1);
-            // A reader checks its state against the frame with its last event.
-            return new Bound(reader.name, Bound.NONE, events.position() - 1);
-        }
+        // A reader checks its state against the frame with its last event.
+        long events = EventReader.atSeq(member, reader.lastSeq + 1).position() - 1;
+        return new Bound(reader.name, Bound.NONE, events);
     }
 
     private static void add(List<Removal> removals, int member, boolean isLog, Recording recording, long bound) {

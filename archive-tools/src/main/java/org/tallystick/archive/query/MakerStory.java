@@ -126,10 +126,7 @@ final class MakerStory {
             }
         })) {
             reader.seekSeq(from);
-            boolean hasMore = true;
-            while (hasMore && reader.nextSeq() <= to) {
-                hasMore = reader.next();
-            }
+            reader.readThrough(to);
         }
         return found[0];
     }

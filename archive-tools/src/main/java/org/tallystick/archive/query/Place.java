@@ -143,10 +143,8 @@ public record Place(Kind kind, long value) {
         /** Position of the log up to which the events say that nothing is later. */
         private long certain() {
             if (certain == NOT_LOOKED_UP) {
-                try (EventReader events = new EventReader(node)) {
-                    events.seekEngineTime(timeNs == Long.MAX_VALUE ? timeNs : timeNs + 1);
-                    certain = events.logPositionBefore();
-                }
+                certain = EventReader.atEngineTime(node, timeNs == Long.MAX_VALUE ? timeNs : timeNs + 1)
+                        .logPositionBefore();
             }
             return certain;
         }

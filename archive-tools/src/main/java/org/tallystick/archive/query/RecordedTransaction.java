@@ -74,16 +74,10 @@ final class RecordedTransaction implements EventHandler {
     /** Reads the transaction of an event; a {@link StorageException} if there is none, or it cannot be read. */
     static RecordedTransaction of(NodeSource node, long seq) {
         RecordedTransaction transaction = new RecordedTransaction(seq);
-        long logPosition;
-        try (EventReader places = new EventReader(node, transaction)) {
-            places.seekSeq(seq);
-            logPosition = places.logPositionBehind();
-        }
+        long logPosition = EventReader.atSeq(node, seq).logPositionBehind();
         try (EventReader reader = new EventReader(node, transaction)) {
             reader.seekLogPosition(logPosition == EventReader.UNKNOWN ? Long.MAX_VALUE : logPosition);
-            while (!transaction.isWhole && reader.next()) {
-                // Until the transaction with the event has ended.
-            }
+            reader.readWhile(() -> !transaction.isWhole);
             if (transaction.asked == null) {
                 throw missing(node, seq, reader);
             }

@@ -111,10 +111,7 @@ final class RunStory implements EventHandler {
         RunStory story = new RunStory(asked, names, account, contract, terms);
         try (EventReader reader = new EventReader(node, story)) {
             reader.seekLogPosition(asked.at().logPosition());
-            boolean hasMore = true;
-            while (hasMore && !story.isOver) {
-                hasMore = reader.next();
-            }
+            reader.readWhile(() -> !story.isOver);
         }
         boolean isOfRun =
                 story.parts.containsKey(Part.SUMS) && (!"INSUFFICIENT_FUNDS".equals(cause) || story.isMarginCall());

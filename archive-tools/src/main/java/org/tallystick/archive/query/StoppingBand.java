@@ -43,10 +43,7 @@ final class StoppingBand implements EventHandler {
         StoppingBand band = new StoppingBand(instrument, stop.seq(), rules);
         try (EventReader reader = new EventReader(node, band)) {
             reader.seekLogPosition(stop.logPosition());
-            boolean hasMore = true;
-            while (hasMore && reader.nextSeq() < stop.seq()) {
-                hasMore = reader.next();
-            }
+            reader.readThrough(stop.seq() - 1);
         }
         if (band.bands.aggressor() == 0) {
             band.bands.fix(PriceProtection.ABSENT);

@@ -82,8 +82,7 @@ public final class LogReplay implements AutoCloseable {
         if (recording == null) {
             throw new StorageException(name + " has no recording " + snapshot.serviceRecordingId());
         }
-        try (RecordedMessages messages =
-                new RecordedMessages(node.frames(recording, recording.startPosition(), Long.MAX_VALUE))) {
+        try (RecordedMessages messages = new RecordedMessages(node.frames(recording))) {
             LogReplay replay = new LogReplay(frames);
             if (!replay.load(messages)) {
                 throw new StorageException(name + " ends at " + messages.end() + ", before its footer"

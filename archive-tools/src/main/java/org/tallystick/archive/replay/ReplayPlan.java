@@ -70,10 +70,7 @@ public record ReplayPlan(
             throw new StorageException(
                     node.name() + " has no event stream to look a time up in: name a position of the log");
         }
-        try (EventReader reader = new EventReader(node)) {
-            reader.seekEngineTime(engineTimeNs + 1);
-            long next = reader.logPositionBehind();
-            return next == EventReader.UNKNOWN ? TO_THE_END : next - 1;
-        }
+        long next = EventReader.atEngineTime(node, engineTimeNs + 1).logPositionBehind();
+        return next == EventReader.UNKNOWN ? TO_THE_END : next - 1;
     }
 }

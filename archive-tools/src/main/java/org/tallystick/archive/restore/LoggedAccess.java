@@ -25,8 +25,7 @@ public record LoggedAccess(boolean admitsNames, Set<String> bootstrapKeys) {
         boolean admitsNames = false;
         Set<String> keys = new TreeSet<>();
         Recording log = source.log();
-        try (LogReader reader =
-                new LogReader(source.frames(log, log.startPosition(), Long.MAX_VALUE), Long.MAX_VALUE, () -> false)) {
+        try (LogReader reader = new LogReader(source.frames(log), Long.MAX_VALUE, () -> false)) {
             LogEntry entry = new LogEntry();
             while (reader.next(entry)) {
                 if (entry.kind() == LogEntry.Kind.NEW_TERM) {

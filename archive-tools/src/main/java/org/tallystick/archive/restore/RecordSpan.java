@@ -66,34 +66,24 @@ public record RecordSpan(
             throw new StorageException(source.name() + " has nothing to start from at that point: neither the first log"
                     + " entry and event, nor an earlier snapshot. Choose a later point, or an older backup");
         }
-        try (EventReader reader = new EventReader(source)) {
-            reader.seekLogPosition(logTo + 1);
-            EventStreamPoint end = new EventStreamPoint(reader.position(), reader.nextSeq() - 1, reader.runningHash());
-            return new RecordSpan(
-                    source,
-                    EventReader.clusterId(source),
-                    logFrom,
-                    logTo,
-                    eventsFrom,
-                    end,
-                    reader.logTimeNs(),
-                    List.copyOf(snapshots));
-        }
+        EventReader.Point end = EventReader.atLogPosition(source, logTo + 1);
+        EventStreamPoint eventsTo = new EventStreamPoint(end.position(), end.nextSeq() - 1, end.runningHash());
+        long clusterId = EventReader.clusterId(source);
+        return new RecordSpan(
+                source, clusterId, logFrom, logTo, eventsFrom, eventsTo, end.logTimeNs(), List.copyOf(snapshots));
     }
 
     /** The last log position without a later event than this one. */
     public static long positionOfEvent(NodeSource source, long seq) {
-        try (EventReader reader = new EventReader(source)) {
-            reader.seekSeq(seq + 1);
-            if (reader.logPositionBehind() != EventReader.UNKNOWN) {
-                return reader.logPositionBehind() - 1;
-            }
-            if (reader.nextSeq() <= seq) {
-                throw new StorageException(
-                        source.name() + " ends with event " + (reader.nextSeq() - 1) + ", before event " + seq);
-            }
-            return Long.MAX_VALUE;
+        EventReader.Point next = EventReader.atSeq(source, seq + 1);
+        if (next.logPositionBehind() != EventReader.UNKNOWN) {
+            return next.logPositionBehind() - 1;
         }
+        if (next.nextSeq() <= seq) {
+            throw new StorageException(
+                    source.name() + " ends with event " + (next.nextSeq() - 1) + ", before event " + seq);
+        }
+        return Long.MAX_VALUE;
     }
 
     /** Log time of its last entry, which may have had no event. */
@@ -122,10 +112,7 @@ public record RecordSpan(
                         .shard();
             }
         })) {
-            boolean hasFrame;
-            do {
-                hasFrame = reader.next();
-            } while (hasFrame && shard[0] < 0);
+            reader.readWhile(() -> shard[0] < 0);
         }
         return Math.max(0, shard[0]);
     }
@@ -164,12 +151,9 @@ public record RecordSpan(
         if (source instanceof Backup) {
             return source.committed();
         }
-        try (EventReader reader = new EventReader(source)) {
-            reader.seekEnd();
-            long snapshot =
-                    source.snapshots().isEmpty() ? 0 : source.snapshots().get(0).logPosition();
-            return Math.max(snapshot, reader.logPositionBefore() - 1);
-        }
+        long snapshot =
+                source.snapshots().isEmpty() ? 0 : source.snapshots().get(0).logPosition();
+        return Math.max(snapshot, EventReader.end(source).logPositionBefore() - 1);
     }
 
     /** Where the event stream stood at a snapshot; 0 for a damaged one. */

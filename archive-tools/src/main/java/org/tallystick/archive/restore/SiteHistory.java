@@ -38,10 +38,7 @@ final class SiteHistory {
                     .filter(each -> readUnlessRetired(node, each))
                     .findFirst()
                     .ifPresent(each -> reader.seekLogPosition(each.logPosition()));
-            boolean hasMore = true;
-            while (hasMore) {
-                hasMore = reader.next();
-            }
+            reader.readThrough(Long.MAX_VALUE);
         }
     }
 
@@ -61,8 +58,7 @@ final class SiteHistory {
             return false;
         }
         MessageHeaderDecoder header = new MessageHeaderDecoder();
-        try (RecordedMessages records =
-                new RecordedMessages(node.frames(recording, recording.startPosition(), Long.MAX_VALUE))) {
+        try (RecordedMessages records = new RecordedMessages(node.frames(recording))) {
             while (records.next()) {
                 boolean isOurs = records.length() >= MessageHeaderDecoder.ENCODED_LENGTH
                         && header.wrap(records.buffer(), records.offset()).schemaId() == MessageHeaderDecoder.SCHEMA_ID;

@@ -50,10 +50,7 @@ public record RecordedRange(List<Supplier<NodeSource>> nodes) implements EventRa
                 throw new EventsPurgedException(firstSeq, oldestSeq);
             }
             reader.seekSeq(firstSeq);
-            boolean hasMore = true;
-            while (hasMore && reader.nextSeq() <= lastSeq) {
-                hasMore = reader.next();
-            }
+            reader.readThrough(lastSeq);
             return reader.nextSeq();
         }
     }

@@ -1,5 +1,7 @@
 package org.tallystick.archive.source;
 
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
@@ -51,7 +53,7 @@ public final class EventReader implements RecordedStream.Reader {
             throw new StorageException(node.name() + " has no event stream: nothing was recorded there yet");
         }
         this.reader = new FrameReader(handler);
-        this.frames = node.frames(recording, recording.startPosition(), Long.MAX_VALUE);
+        this.frames = node.frames(recording);
         if (recording.startPosition() > 0) {
             reader.continueUnchecked(firstSeq());
         }
@@ -60,6 +62,54 @@ public final class EventReader implements RecordedStream.Reader {
     /** Is asked for places of the event stream, and hands over nothing. */
     public EventReader(NodeSource node) {
         this(node, (seq, topic, templateId, buffer, offset, length) -> {});
+    }
+
+    /**
+     * A point between two frames of the event stream.
+     *
+     * @param logTimeNs of the frame before it; 0 if there is none
+     * @param logPositionBefore of the frame before it; 0 if there is none
+     * @param logPositionBehind of the frame after it; {@link #UNKNOWN} if there is none
+     */
+    public record Point(
+            long position,
+            long nextSeq,
+            long runningHash,
+            long logTimeNs,
+            long logPositionBefore,
+            long logPositionBehind) {}
+
+    /** The end of a node's events. */
+    public static Point end(NodeSource node) {
+        return find(node, EventReader::seekEnd);
+    }
+
+    /** The point before the frame that holds an event; the end if the node does not have it yet. */
+    public static Point atSeq(NodeSource node, long seq) {
+        return find(node, reader -> reader.seekSeq(seq));
+    }
+
+    /** The point before the first frame of a log position, or of a later one. */
+    public static Point atLogPosition(NodeSource node, long logPosition) {
+        return find(node, reader -> reader.seekLogPosition(logPosition));
+    }
+
+    /** The point that {@link #seekEngineTime} finds. */
+    public static Point atEngineTime(NodeSource node, long engineTimeNs) {
+        return find(node, reader -> reader.seekEngineTime(engineTimeNs));
+    }
+
+    private static Point find(NodeSource node, Consumer<EventReader> seek) {
+        try (EventReader at = new EventReader(node)) {
+            seek.accept(at);
+            return new Point(
+                    at.position(),
+                    at.nextSeq(),
+                    at.runningHash(),
+                    at.logTimeNs,
+                    at.logPositionBefore,
+                    at.logPositionBehind);
+        }
     }
 
     /** Id of a node's cluster; 0 before the genesis, which only connections precede. */
@@ -192,6 +242,19 @@ public final class EventReader implements RecordedStream.Reader {
         }
     }
 
+    /** Reads frames for as long as more are wanted and can be read. */
+    public void readWhile(BooleanSupplier isMoreWanted) {
+        boolean hasMore = true;
+        while (hasMore && isMoreWanted.getAsBoolean()) {
+            hasMore = next();
+        }
+    }
+
+    /** Reads the frames up to the one that holds an event; {@link Long#MAX_VALUE} for all. */
+    public void readThrough(long seq) {
+        readWhile(() -> nextSeq() <= seq);
+    }
+
     /** Log time of the last frame before its place; 0 if there is none. */
     public long logTimeNs() {
         return logTimeNs;
@@ -264,23 +327,9 @@ public final class EventReader implements RecordedStream.Reader {
             }
         })) {
             reader.seekSeq(fromSeq);
-            boolean hasFrame;
-            do {
-                hasFrame = reader.next();
-            } while (hasFrame);
+            reader.readThrough(Long.MAX_VALUE);
         }
         return generation[0];
-    }
-
-    /** Log position of the last frame that a node recorded; 0 if there is none. */
-    static long lastLogPosition(NodeSource node) {
-        if (node.events() == null) {
-            return 0;
-        }
-        try (EventReader reader = new EventReader(node)) {
-            reader.seekEnd();
-            return reader.logPositionBefore();
-        }
     }
 
     /** Finds the term by halving, since each begins with a frame and values never fall; then reads on. */

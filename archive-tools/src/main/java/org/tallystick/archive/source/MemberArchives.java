@@ -70,9 +70,7 @@ public final class MemberArchives implements AutoCloseable {
         archives.forEach((id, archive) -> {
             Recording events = archive.events();
             sources.add(new RecordsComparison.Source(
-                    Path.of("node-" + id),
-                    events,
-                    events == null ? null : archive.frames(events, events.startPosition(), Long.MAX_VALUE)));
+                    Path.of("node-" + id), events, events == null ? null : archive.frames(events)));
         });
         return RecordsComparison.compareSources(sources);
     }
@@ -84,7 +82,7 @@ public final class MemberArchives implements AutoCloseable {
             archives.forEach((id, archive) -> {
                 Recording log = archive.log();
                 if (log != null) {
-                    logs.put("node-" + id, archive.frames(log, log.startPosition(), Long.MAX_VALUE));
+                    logs.put("node-" + id, archive.frames(log));
                 }
             });
             return LogsComparison.compare(logs);

@@ -66,10 +66,14 @@ public interface NodeSource extends AutoCloseable {
     /** Reads a recording from the begin of a frame up to a position, {@link Long#MAX_VALUE} for its end. */
     Frames frames(Recording recording, long from, long limit);
 
+    /** Reads all of a recording. */
+    default Frames frames(Recording recording) {
+        return frames(recording, recording.startPosition(), Long.MAX_VALUE);
+    }
+
     /** Reads all of a snapshot; a {@link StorageException} says how it is damaged. */
     default StoredSnapshot read(LogEntries.Snapshot snapshot) {
-        return StoredSnapshot.read(
-                this::recording, part -> frames(part, part.startPosition(), Long.MAX_VALUE), snapshot);
+        return StoredSnapshot.read(this::recording, this::frames, snapshot);
     }
 
     /** As {@link #frames}, for a caller that knows by itself how far the log is committed. */
@@ -87,7 +91,7 @@ public interface NodeSource extends AutoCloseable {
         if (!snapshots().isEmpty()) {
             known = Math.max(known, snapshots().get(0).logPosition());
         }
-        return Math.max(known, EventReader.lastLogPosition(this));
+        return events() == null ? known : Math.max(known, EventReader.end(this).logPositionBefore());
     }
 
     @Override

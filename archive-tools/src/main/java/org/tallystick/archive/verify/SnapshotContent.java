@@ -104,7 +104,7 @@ final class SnapshotContent {
 
     private RecordedMessages messages(long recordingId) {
         Recording recording = node.recording(recordingId);
-        return new RecordedMessages(node.frames(recording, recording.startPosition(), Long.MAX_VALUE));
+        return new RecordedMessages(node.frames(recording));
     }
 
     private void read(long recordingId) {

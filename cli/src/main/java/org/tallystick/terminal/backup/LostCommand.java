@@ -200,10 +200,8 @@ public final class LostCommand extends TallyCommand {
     private Supplier<NodeSource> longest(Path home, List<Path> nodes) {
         NavigableMap<Long, Supplier<NodeSource>> byEvents = new TreeMap<>();
         records(home, nodes).forEach((name, record) -> {
-            try (NodeSource node = record.get();
-                    EventReader reader = new EventReader(node)) {
-                reader.seekEnd();
-                byEvents.putIfAbsent(reader.nextSeq(), record);
+            try (NodeSource node = record.get()) {
+                byEvents.putIfAbsent(EventReader.end(node).nextSeq(), record);
             } catch (StorageException | UncheckedIOException | NodeLostException | AccessRefusedException e) {
                 warn("skipping " + name + ": " + Failures.messageOf(e));
             }

@@ -47,10 +47,7 @@ record LastRestore(long seq, long generation) {
             reader.seekEnd();
             for (long end = reader.nextSeq(); end > firstSeq && found.isEmpty(); end -= EVENTS_A_STEP) {
                 reader.seekSeq(Math.max(firstSeq, end - EVENTS_A_STEP));
-                boolean hasMore = true;
-                while (hasMore && reader.nextSeq() < end) {
-                    hasMore = reader.next();
-                }
+                reader.readThrough(end - 1);
             }
         }
         return found.peekLast();

@@ -131,7 +131,7 @@ public final class LogSources extends SharedOptions {
             try {
                 NodeSource node = way.get();
                 spare = node;
-                long events = eventsOf(node);
+                long events = EventReader.end(node).nextSeq();
                 if (events > most) {
                     most = events;
                     spare = best;
@@ -147,13 +147,6 @@ public final class LogSources extends SharedOptions {
             throw failure;
         }
         return best;
-    }
-
-    private static long eventsOf(NodeSource node) {
-        try (EventReader reader = new EventReader(node)) {
-            reader.seekEnd();
-            return reader.nextSeq();
-        }
     }
 
     /** The archives of a shard's nodes. A cluster of this machine has its development key. */
