@@ -9,7 +9,6 @@ import org.tallystick.archive.replay.EntryText;
 import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.archive.replay.FrameDetail;
 import org.tallystick.archive.replay.FrameLines;
-import org.tallystick.archive.replay.FramePair;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.LogEntry;
 import org.tallystick.archive.source.LogReader;
@@ -136,25 +135,21 @@ public final class FolderDiff {
     }
 
     private String eventDifference(RecordedMessages a, RecordedMessages b) {
-        FramePair pair = new FramePair(
-                        new UnsafeBuffer(a.buffer(), a.offset(), a.length()),
-                        new UnsafeBuffer(b.buffer(), b.offset(), b.length()))
-                .narrowed();
-        UnsafeBuffer own = pair.first();
-        UnsafeBuffer other = pair.second();
-        String detail = new FrameDetail(own, other, FrameDetail.Sides.FIRST_AND_SECOND).words();
+        FrameDetail detail = FrameDetail.narrowed(
+                new UnsafeBuffer(a.buffer(), a.offset(), a.length()),
+                new UnsafeBuffer(b.buffer(), b.offset(), b.length()),
+                FrameDetail.Sides.FIRST_AND_SECOND);
         return Text.of(
                 "at position %,d, log position %,d: %s%n    first   %s%n    second  %s",
-                a.begin(), frame.wrap(own, 0, own.capacity()).header().logPosition(), detail, text(own), text(other));
+                a.begin(),
+                frame.wrap(detail.theirFrame).header().logPosition(),
+                detail.words(),
+                text(detail.theirFrame),
+                text(detail.ourFrame));
     }
 
     private String text(UnsafeBuffer events) {
-        List<String> lines = new ArrayList<>();
-        frame.wrap(events, 0, events.capacity());
-        while (frame.next() && lines.size() < MAX_LINES) {
-            lines.add(frame.seq() + " " + named.event(frame));
-        }
-        return String.join(String.format("%n            "), lines);
+        return String.join(String.format("%n            "), named.lines(events, MAX_LINES));
     }
 
     private void compareSnapshots() {

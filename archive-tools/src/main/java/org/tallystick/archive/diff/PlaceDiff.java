@@ -48,7 +48,7 @@ public record PlaceDiff(int maxOrders, List<String> lines) {
         long from = Math.min(Math.min(place, other), committed);
         long to = Math.min(Math.max(place, other), committed);
         EventCounts between = new EventCounts();
-        try (LogReplay replay = open(node, from, to).tellingEvents(between)) {
+        try (LogReplay replay = open(node, from, to).tellingEvents(between::onEvent)) {
             PlaceState before = state(replay, from, to, progress);
             between.counts.clear();
             between.traded.clear();
@@ -147,27 +147,23 @@ public record PlaceDiff(int maxOrders, List<String> lines) {
     }
 
     /** Counts events by name and reason, and adds up what was traded of each instrument, in its smallest unit. */
-    private static final class EventCounts implements FrameHandler {
+    private static final class EventCounts {
         private final Map<String, Long> counts = new TreeMap<>();
         private final Map<Integer, BigInteger> traded = new TreeMap<>();
         private final Names names = new Names();
-        private final EventFrame frame = new EventFrame();
         private final TradeDecoder trade = new TradeDecoder();
 
-        @Override
-        public void onFrame(long begin, long end, DirectBuffer buffer, int offset, int length) {
-            frame.wrap(buffer, offset, length);
-            while (frame.next()) {
-                WireMessage message = WireSchema.events().message(frame.templateId());
-                WireField reason = message == null ? null : message.field("reason");
-                String name = WireSchema.events().nameOf(frame.templateId())
-                        + (reason == null ? "" : " " + reason.raw(buffer, frame.block()));
-                counts.merge(name, 1L, Long::sum);
-                names.learn(frame.templateId(), buffer, frame.offset());
-                if (frame.templateId() == TradeDecoder.TEMPLATE_ID) {
-                    trade.wrap(buffer, frame.block(), TradeDecoder.BLOCK_LENGTH, TradeDecoder.SCHEMA_VERSION);
-                    traded.merge(trade.instrumentId(), BigInteger.valueOf(trade.quantity()), BigInteger::add);
-                }
+        void onEvent(EventFrame frame) {
+            DirectBuffer buffer = frame.buffer();
+            WireMessage message = WireSchema.events().message(frame.templateId());
+            WireField reason = message == null ? null : message.field("reason");
+            String name = WireSchema.events().nameOf(frame.templateId())
+                    + (reason == null ? "" : " " + reason.raw(buffer, frame.block()));
+            counts.merge(name, 1L, Long::sum);
+            names.learn(frame.templateId(), buffer, frame.offset());
+            if (frame.templateId() == TradeDecoder.TEMPLATE_ID) {
+                trade.wrap(buffer, frame.block(), TradeDecoder.BLOCK_LENGTH, TradeDecoder.SCHEMA_VERSION);
+                traded.merge(trade.instrumentId(), BigInteger.valueOf(trade.quantity()), BigInteger::add);
             }
         }
     }

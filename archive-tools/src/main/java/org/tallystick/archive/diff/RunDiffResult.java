@@ -44,7 +44,7 @@ public record RunDiffResult(
     /** A run with the position at which its event stream ends; the damage is null where nothing more was written. */
     public record Side(String name, long events, long trades, long position, String damage) {
         private String line() {
-            return format("%s: %,d events, %,d trades, up to position %,d", name, events, trades, position)
+            return Text.of("%s: %,d events, %,d trades, up to position %,d", name, events, trades, position)
                     + (damage == null ? "" : "; ended by damage: " + damage);
         }
     }
@@ -63,7 +63,7 @@ public record RunDiffResult(
         private void addTo(List<String> lines) {
             lines.add("");
             lines.add(command);
-            lines.add(format(
+            lines.add(Text.of(
                     "  %s; log position %,d, engine time %s", change.text, logPosition, EngineTime.text(engineTimeNs)));
             first.forEach(event -> lines.add("  first   " + event));
             second.forEach(event -> lines.add("  second  " + event));
@@ -83,32 +83,28 @@ public record RunDiffResult(
         List<String> lines = new ArrayList<>();
         lines.add("first   " + first.line());
         lines.add("second  " + second.line());
-        lines.add(format("%,d causes with the same events, %,d with different ones", same, different()));
-        changes.forEach((change, count) -> lines.add(format("  %,12d  %s", count, change.text)));
+        lines.add(Text.of("%,d causes with the same events, %,d with different ones", same, different()));
+        changes.forEach((change, count) -> lines.add(Text.of("  %,12d  %s", count, change.text)));
         otherEvents.forEach((name, counts) ->
-                lines.add(format("  without a command of a session: %s %,d, %,d", name, counts[0], counts[1])));
+                lines.add(Text.of("  without a command of a session: %s %,d, %,d", name, counts[0], counts[1])));
         if (givenUp > 0) {
-            lines.add(format("  %,d of them may have a counterpart further away than the search went", givenUp));
+            lines.add(Text.of("  %,d of them may have a counterpart further away than the search went", givenUp));
         }
         if (different() > 0) {
-            lines.add(format(
+            lines.add(Text.of(
                     "orders filled to a different quantity: %,d%s",
                     ordersFilled, areAllOrdersCounted ? "" : " or more"));
         }
         for (Volume volume : volumes) {
-            lines.add(format(
+            lines.add(Text.of(
                     "traded by %s of %s: first %s, second %s",
                     volume.participant, volume.symbol, volume.first.toPlainString(), volume.second.toPlainString()));
         }
         examples.forEach(example -> example.addTo(lines));
         if (!examples.isEmpty() && different() > examples.size()) {
             lines.add("");
-            lines.add(format("and %,d more", different() - examples.size()));
+            lines.add(Text.of("and %,d more", different() - examples.size()));
         }
         return lines;
-    }
-
-    private static String format(String format, Object... values) {
-        return Text.of(format, values);
     }
 }

@@ -76,20 +76,11 @@ public final class RowOutput implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
+        OutputStream file = out instanceof PrintStream ? null : out;
+        try (file) {
             flush();
-        } finally {
-            closeFile();
-        }
-    }
-
-    private void closeFile() {
-        if (!(out instanceof PrintStream)) {
-            try {
-                out.close();
-            } catch (IOException e) {
-                throw new UncheckedIOException("cannot write " + name + ": " + e.getMessage(), e);
-            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + name + ": " + e.getMessage(), e);
         }
     }
 }

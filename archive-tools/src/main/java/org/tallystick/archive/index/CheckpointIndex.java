@@ -70,7 +70,7 @@ public final class CheckpointIndex {
         try {
             found = IndexCatalog.read(folder);
         } catch (StorageException e) {
-            index.note(e.getMessage() + ": the index is rebuilt");
+            index.notes.add(e.getMessage() + ": the index is rebuilt");
         }
         if (found == null) {
             index.checkEmpty();
@@ -82,7 +82,7 @@ public final class CheckpointIndex {
             if (isNamed) {
                 throw new StorageException(other + ". Name another folder with --index, or remove this one");
             }
-            index.note(other + ": it is rebuilt");
+            index.notes.add(other + ": it is rebuilt");
         }
         return index;
     }
@@ -212,9 +212,5 @@ public final class CheckpointIndex {
     void catalog(IndexCatalog next) {
         catalog = next;
         usable = List.copyOf(next.checkpoints());
-    }
-
-    void note(String note) {
-        notes.add(note);
     }
 }

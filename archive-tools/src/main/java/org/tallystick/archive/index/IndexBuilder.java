@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.agrona.DirectBuffer;
 import org.tallystick.archive.index.Checkpoint.LogIdentity;
 import org.tallystick.archive.replay.FrameHandler;
 import org.tallystick.archive.replay.LogReplay;
@@ -22,7 +21,7 @@ import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.storage.StorageException;
 
 /** Extends an index: replays the log from the last state, and saves states on the way. */
-final class IndexBuilder implements FrameHandler {
+final class IndexBuilder {
     private static final String LOCK_FILE = "lock";
     private static final long CATALOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int ENTRIES_BETWEEN = 1 << 12;
@@ -100,21 +99,22 @@ final class IndexBuilder implements FrameHandler {
             }
             list();
             if (replay.damage() != null) {
-                index.note("the log is damaged: " + replay.damage() + ". The index ends there: tally log verify");
+                index.notes.add("the log is damaged: " + replay.damage() + ". The index ends there: tally log verify");
             }
             writeCatalog(index.committed, entries());
         }
     }
 
     private LogReplay begin() {
+        FrameHandler frames = (begin, end, buffer, offset, length) -> lastFrameBegin = begin;
         if (checkpoints.isEmpty()) {
-            return LogReplay.fromOldest(node, index.committed, this);
+            return LogReplay.fromOldest(node, index.committed, frames);
         }
         Checkpoint last = checkpoints.get(checkpoints.size() - 1);
         entriesBefore = last.entries();
         lastEntries = last.entries();
         lastFrameBegin = last.frameBegin();
-        return LogReplay.fromState(node, index.state(last), index.committed, this);
+        return LogReplay.fromState(node, index.state(last), index.committed, frames);
     }
 
     private long entries() {
@@ -180,10 +180,5 @@ final class IndexBuilder implements FrameHandler {
         catalog.write(index.folder);
         index.catalog(catalog);
         catalogNs = System.nanoTime();
-    }
-
-    @Override
-    public void onFrame(long begin, long end, DirectBuffer buffer, int offset, int length) {
-        lastFrameBegin = begin;
     }
 }

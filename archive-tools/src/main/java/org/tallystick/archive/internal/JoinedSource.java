@@ -1,10 +1,10 @@
 package org.tallystick.archive.internal;
 
 import java.util.List;
-import org.agrona.DirectBuffer;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.codecs.HighWaterMark;
+import org.tallystick.node.storage.CurrentFrame;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
@@ -128,7 +128,7 @@ public final class JoinedSource implements NodeSource {
         node.close();
     }
 
-    private final class JoinedFrames implements Frames {
+    private final class JoinedFrames extends CurrentFrame {
         private final long limit;
         private Frames part;
         private boolean isAtNode;
@@ -136,55 +136,27 @@ public final class JoinedSource implements NodeSource {
         JoinedFrames(long from, long limit) {
             this.limit = limit;
             part = backup.frames(backup.events(), from, Math.min(limit, held.startPosition()));
+            position = part.position();
+            end = part.end();
         }
 
         @Override
         public boolean next() {
-            if (part.next()) {
-                return true;
+            boolean hasFrame = part.next();
+            if (!hasFrame && !isAtNode && part.damage() == null && limit > held.startPosition()) {
+                part.close();
+                isAtNode = true;
+                part = node.frames(held, held.startPosition(), limit);
+                hasFrame = part.next();
             }
-            if (isAtNode || part.damage() != null || limit <= held.startPosition()) {
-                return false;
-            }
-            part.close();
-            isAtNode = true;
-            part = node.frames(held, held.startPosition(), limit);
-            return part.next();
-        }
-
-        @Override
-        public long position() {
-            return part.position();
-        }
-
-        @Override
-        public long end() {
-            return part.end();
-        }
-
-        @Override
-        public String damage() {
-            return part.damage();
-        }
-
-        @Override
-        public DirectBuffer buffer() {
-            return part.buffer();
-        }
-
-        @Override
-        public int dataOffset() {
-            return part.dataOffset();
-        }
-
-        @Override
-        public int dataLength() {
-            return part.dataLength();
-        }
-
-        @Override
-        public byte flags() {
-            return part.flags();
+            position = part.position();
+            end = part.end();
+            damage = part.damage();
+            buffer = part.buffer();
+            dataOffset = part.dataOffset();
+            dataLength = part.dataLength();
+            flags = part.flags();
+            return hasFrame;
         }
 
         @Override

@@ -44,12 +44,6 @@ public record PurgePlan(List<Removal> removals, Bound log, Bound events) {
      * @throws StorageException where the backup does not hold that, or something is damaged
      */
     public static PurgePlan of(
-            List<NodeArchive> members, Backup backup, KeptPart keep, List<Reader> readers, JobProgress progress) {
-        return ofSources(members, backup, keep, readers, progress);
-    }
-
-    /** The same for members that are read in any way. */
-    public static PurgePlan ofSources(
             List<? extends NodeSource> members,
             Backup backup,
             KeptPart keep,

@@ -37,22 +37,6 @@ record EventPlace(
                 names);
     }
 
-    /** The place of another event of the same transaction. */
-    EventPlace withEvent(long otherSeq, String name) {
-        return new EventPlace(
-                otherSeq,
-                name,
-                logPosition,
-                engineTime,
-                engineTimeNs,
-                logTime,
-                logTimeNs,
-                causeKind,
-                causeSessionId,
-                causeClientSeq,
-                names);
-    }
-
     /** Name of the session whose command caused it, null where none did. */
     @JsonProperty
     String causeSession() {

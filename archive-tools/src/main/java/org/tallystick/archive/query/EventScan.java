@@ -9,8 +9,6 @@ import org.tallystick.archive.source.Text;
 import org.tallystick.client.EventHandler;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.schema.Names;
-import org.tallystick.codecs.schema.WireMessage;
-import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.Topic;
 import org.tallystick.node.storage.StorageException;
 
@@ -68,9 +66,7 @@ final class EventScan implements EventHandler {
         if (++found > MAX_FOUND) {
             throw new StorageException(Text.of("more than %,d events were found", MAX_FOUND));
         }
-        WireMessage message = WireSchema.events().message(templateId);
-        EventPlace at = EventPlace.of(seq, message.name(), header, names);
-        return new FoundEvent(at, message, buffer, offset, length);
+        return FoundEvent.of(seq, templateId, header, names, buffer, offset, length);
     }
 
     @Override

@@ -5,18 +5,30 @@ import java.math.BigInteger;
 import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.schema.MessageLines;
+import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.Scale;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireMessage;
+import org.tallystick.codecs.schema.WireSchema;
 
 /** A copy of one event of the stream, from its SBE header on. */
 record FoundEvent(EventPlace at, WireMessage message, DirectBuffer bytes) {
     /** Copies an event whose SBE header begins at the offset. */
-    FoundEvent(EventPlace at, WireMessage message, DirectBuffer from, int offset, int length) {
-        this(at, message, new UnsafeBuffer(new byte[length]));
-        from.getBytes(offset, bytes.byteArray());
+    static FoundEvent of(
+            long seq,
+            int templateId,
+            FrameHeaderDecoder frame,
+            Names names,
+            DirectBuffer from,
+            int offset,
+            int length) {
+        WireMessage message = WireSchema.events().message(templateId);
+        byte[] bytes = new byte[length];
+        from.getBytes(offset, bytes);
+        return new FoundEvent(EventPlace.of(seq, message.name(), frame, names), message, new UnsafeBuffer(bytes));
     }
 
     String line(MessageLines lines) {

@@ -63,12 +63,8 @@ public record OrderLives(List<OrderLife> orders, List<Rejected> rejected, String
             out.print(orders.isEmpty() ? "" : System.lineSeparator());
             out.println("rejected new orders of this client order id");
             TextTable rows = new TextTable("engine time", "event", "log position", "what", "cause");
-            rejected.forEach(each -> rows.row(
-                    each.at.engineTime(),
-                    Text.count(each.at.seq()),
-                    Text.count(each.at.logPosition()),
-                    each.what,
-                    each.cause));
+            rejected.forEach(each ->
+                    rows.row(each.at.engineTime(), each.at.seq(), each.at.logPosition(), each.what, each.cause));
             rows.print(out, "  ", "engine time", "what", "cause");
         }
         out.flush();
@@ -81,8 +77,8 @@ public record OrderLives(List<OrderLife> orders, List<Rejected> rejected, String
         for (OrderLife.Step step : order.events()) {
             rows.row(
                     step.at().engineTime(),
-                    Text.count(step.at().seq()),
-                    Text.count(step.at().logPosition()),
+                    step.at().seq(),
+                    step.at().logPosition(),
                     step.price() == null ? noPrice : step.price(),
                     step.open(),
                     step.filled(),

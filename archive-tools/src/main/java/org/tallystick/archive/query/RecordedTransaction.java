@@ -24,8 +24,6 @@ import org.tallystick.codecs.events.RulesUpgradedDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.schema.Names;
-import org.tallystick.codecs.schema.WireMessage;
-import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.node.storage.StorageException;
 
 /** The transaction that an event is part of, as a node recorded it. */
@@ -135,9 +133,7 @@ final class RecordedTransaction implements EventHandler {
         if (!isKept && !changesBook) {
             return;
         }
-        WireMessage message = WireSchema.events().message(templateId);
-        EventPlace at = EventPlace.of(eventSeq, message.name(), header, names);
-        FoundEvent event = new FoundEvent(at, message, buffer, offset, length);
+        FoundEvent event = FoundEvent.of(eventSeq, templateId, header, names, buffer, offset, length);
         if (isKept) {
             events.add(event);
             asked = eventSeq == seq ? event : asked;

@@ -29,7 +29,6 @@ import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.schema.MessageLines;
 import org.tallystick.codecs.schema.Name;
 import org.tallystick.codecs.schema.Names;
-import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
 
 /**
@@ -57,6 +56,7 @@ final class RunStory implements EventHandler {
 
     private final SettlementTerms settlementTerms;
     private Contract contract;
+    private FrameHeaderDecoder header;
     private long cancelledOrders;
     private long calledOrders;
     private long deleveraged;
@@ -137,9 +137,13 @@ final class RunStory implements EventHandler {
     }
 
     @Override
+    public void onBegin(FrameHeaderDecoder frame) {
+        header = frame;
+    }
+
+    @Override
     public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
-        WireMessage message = WireSchema.events().message(templateId);
-        FoundEvent event = new FoundEvent(asked.at().withEvent(seq, message.name()), message, buffer, offset, length);
+        FoundEvent event = FoundEvent.of(seq, templateId, header, names, buffer, offset, length);
         if (isOver || !asked.instrumentId().equals(event.instrumentId())) {
             return;
         }

@@ -47,19 +47,16 @@ public final class BookCsv {
         if (orders.terms().standing(order) != Standing.ACTIVE) {
             return "";
         }
-        String open = DecimalText.toString(
-                orders.leavesQty(order), instrument.definition().qtyDecimals());
+        int priceDecimals = instrument.definition().priceDecimals();
+        int qtyDecimals = instrument.definition().qtyDecimals();
         return String.join(
                         ",",
                         CsvText.field(instrument.symbol()),
                         orders.side(order) == Side.BUY ? "B" : "S",
-                        DecimalText.toString(
-                                orders.price(order), instrument.definition().priceDecimals()),
+                        DecimalText.toString(orders.price(order), priceDecimals),
                         Long.toString(orders.clOrdId(order)),
-                        open,
-                        DecimalText.toString(
-                                orders.terms().displayedQty(order),
-                                instrument.definition().qtyDecimals()))
+                        DecimalText.toString(orders.leavesQty(order), qtyDecimals),
+                        DecimalText.toString(orders.terms().displayedQty(order), qtyDecimals))
                 + '\n';
     }
 }

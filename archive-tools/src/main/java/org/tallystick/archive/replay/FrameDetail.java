@@ -5,6 +5,7 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.archive.source.Text;
 import org.tallystick.codecs.EventStreamFormat;
+import org.tallystick.codecs.FrameSplitter;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.schema.WireField;
@@ -22,9 +23,10 @@ public final class FrameDetail {
         public static final Sides FIRST_AND_SECOND = new Sides("first", "second", "the first", "the second");
     }
 
+    public final UnsafeBuffer theirFrame;
+    public final UnsafeBuffer ourFrame;
+
     private final WireSchema schema = WireSchema.events();
-    private final UnsafeBuffer theirFrame;
-    private final UnsafeBuffer ourFrame;
     private final EventFrame theirs;
     private final EventFrame ours;
     private final Sides sides;
@@ -37,6 +39,19 @@ public final class FrameDetail {
         theirs = new EventFrame().wrap(first, 0, first.capacity());
         ours = new EventFrame().wrap(second, 0, second.capacity());
         seq = ours.hasHeader() ? ours.header().firstSeq() : 0;
+    }
+
+    /** Compares the first transactions of joined frames whose events differ. If there are none, it compares the frames. */
+    public static FrameDetail narrowed(UnsafeBuffer first, UnsafeBuffer second, Sides sides) {
+        FrameSplitter one = new FrameSplitter().wrap(first, 0, first.capacity());
+        FrameSplitter other = new FrameSplitter().wrap(second, 0, second.capacity());
+        while (one.hasNext() && other.hasNext()) {
+            FrameDetail parts = new FrameDetail(new UnsafeBuffer(one.next()), new UnsafeBuffer(other.next()), sides);
+            if (!parts.hasSameEvents()) {
+                return parts;
+            }
+        }
+        return new FrameDetail(first, second, sides);
     }
 
     /** After {@link #words}: number of the first event that differs, or of the frame's first if none does. */

@@ -1,5 +1,6 @@
 package org.tallystick.archive.replay;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.tallystick.codecs.schema.MessageLines;
@@ -24,12 +25,14 @@ public final class FrameLines {
         names.learn(at.templateId(), at.buffer(), at.offset());
     }
 
-    /** Adds a line for each event of a frame, which begins with the event's number. */
-    public void say(List<String> lines, DirectBuffer buffer, int offset, int length) {
-        frame.wrap(buffer, offset, length);
-        while (frame.next()) {
+    /** A line for each of the first events of a frame, which begins with the event's number. */
+    public List<String> lines(DirectBuffer events, int most) {
+        List<String> lines = new ArrayList<>();
+        frame.wrap(events);
+        while (lines.size() < most && frame.next()) {
             lines.add(frame.seq() + " " + event(frame));
         }
+        return lines;
     }
 
     /** The event at which a frame stands, without its number; learns what it defines. */

@@ -34,7 +34,10 @@ public final class LogReplay implements AutoCloseable {
     private final ExchangeEngine engine;
     private final LogEntry entry = new LogEntry();
     private final FrameSplitter parts = new FrameSplitter();
-    private FrameHandler events = FrameHandler.NONE;
+    private final EventFrame frame = new EventFrame();
+
+    /** Null unless events are wanted. */
+    private Consumer<EventFrame> events;
 
     /** The last event that was told before its frame was finished; 0 if that frame has come. */
     private long toldSeq;
@@ -112,9 +115,9 @@ public final class LogReplay implements AutoCloseable {
 
     /**
      * Gives a handler each event once, also where the replay stops inside a joined frame, which is then not finished. The
-     * positions and running hashes that it gets mean nothing.
+     * running hash in its frame's header means nothing.
      */
-    public LogReplay tellingEvents(FrameHandler handler) {
+    public LogReplay tellingEvents(Consumer<EventFrame> handler) {
         events = handler;
         return this;
     }
@@ -135,12 +138,17 @@ public final class LogReplay implements AutoCloseable {
 
     private void tell(DirectBuffer buffer, int offset, int length) {
         if (toldSeq == 0) {
-            events.onFrame(0, 0, buffer, offset, length);
+            tell(frame.wrap(buffer, offset, length));
         } else if (parts.wrap(buffer, offset, length).skipTo(toldSeq + 1)) {
             while (parts.hasNext()) {
-                DirectBuffer part = parts.next();
-                events.onFrame(0, 0, part, 0, part.capacity());
+                tell(frame.wrap(parts.next()));
             }
+        }
+    }
+
+    private void tell(EventFrame part) {
+        while (events != null && part.next()) {
+            events.accept(part);
         }
     }
 

@@ -32,18 +32,14 @@ public record MoneyText(Names names) {
         return new BigDecimal(units.toBigInteger(), names.asset(assetId).qtyDecimals()).toPlainString();
     }
 
-    /** The money of a trader's account. */
-    public String of(Balance balance) {
-        int asset = balance.assetId();
-        return amount(asset, balance.cash() + balance.hold()) + " hold=" + amount(asset, balance.hold())
-                + " margin=" + amount(asset, balance.margin(new ExactNumber()))
-                + " available=" + amount(asset, balance.available(new ExactNumber()));
-    }
-
-    /** The same with any debt. */
+    /** The money of a trader's account, with any debt. */
     public String of(Ledger ledger, Balance balance) {
-        long debt = ledger.debts().of(ledger.assets().get(balance.assetId()), balance.accountId());
-        return of(balance) + (debt == 0 ? "" : " debt=" + amount(balance.assetId(), debt));
+        int asset = balance.assetId();
+        long debt = ledger.debts().of(ledger.assets().get(asset), balance.accountId());
+        return amount(asset, balance.cash() + balance.hold()) + " hold=" + amount(asset, balance.hold()) + " margin="
+                + amount(asset, balance.margin(new ExactNumber())) + " available="
+                + amount(asset, balance.available(new ExactNumber()))
+                + (debt == 0 ? "" : " debt=" + amount(asset, debt));
     }
 
     /** The liquidation account has neither margin nor liquidation price. */
@@ -66,17 +62,9 @@ public record MoneyText(Names names) {
     }
 
     /** The line of a balance, with its asset and account. */
-    public String line(Balance balance) {
-        return label(balance) + of(balance);
-    }
-
-    /** The same with any debt. */
     public String line(Ledger ledger, Balance balance) {
-        return label(balance) + of(ledger, balance);
-    }
-
-    private String label(Balance balance) {
-        return names.symbol(balance.assetId()) + " of " + names.ownedAccount(balance.accountId()) + ": ";
+        return names.symbol(balance.assetId()) + " of " + names.ownedAccount(balance.accountId()) + ": "
+                + of(ledger, balance);
     }
 
     /** The line of a position, with its instrument and account. */

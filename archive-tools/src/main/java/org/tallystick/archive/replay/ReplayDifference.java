@@ -38,16 +38,14 @@ public record ReplayDifference(
     static ReplayDifference of(NodeSource node, RecordedComparison comparison, LogReplay replay) {
         List<UnsafeBuffer> recorded = comparison.recorded();
         List<UnsafeBuffer> regenerated = comparison.kept;
+        FrameDetail frames = null;
         if (!regenerated.isEmpty()) {
-            FramePair pair = new FramePair(recorded.get(0), regenerated.get(0)).narrowed();
-            recorded.set(0, pair.first());
-            regenerated.set(0, pair.second());
+            frames = FrameDetail.narrowed(recorded.get(0), regenerated.get(0), FrameDetail.Sides.RECORD_AND_LOG);
+            recorded.set(0, frames.theirFrame);
+            regenerated.set(0, frames.ourFrame);
         }
         FrameHeaderDecoder theirs = header(recorded);
         FrameHeaderDecoder ours = header(regenerated);
-        FrameDetail frames = regenerated.isEmpty()
-                ? null
-                : new FrameDetail(recorded.get(0), regenerated.get(0), FrameDetail.Sides.RECORD_AND_LOG);
         Kind kind = kind(theirs, ours, frames);
         String detail = switch (kind) {
             case NOT_IN_LOG ->
@@ -97,14 +95,13 @@ public record ReplayDifference(
     /** Of the first frame; null if there is none, or it is too short. */
     private static FrameHeaderDecoder header(List<UnsafeBuffer> frames) {
         EventFrame frame = new EventFrame();
-        boolean hasHeader = !frames.isEmpty()
-                && frame.wrap(frames.get(0), 0, frames.get(0).capacity()).hasHeader();
+        boolean hasHeader = !frames.isEmpty() && frame.wrap(frames.get(0)).hasHeader();
         return hasHeader ? frame.header() : null;
     }
 
     private static List<String> text(FrameLines lines, List<UnsafeBuffer> frames) {
         List<String> text = new ArrayList<>();
-        frames.forEach(frame -> lines.say(text, frame, 0, frame.capacity()));
+        frames.forEach(frame -> text.addAll(lines.lines(frame, Integer.MAX_VALUE)));
         return text;
     }
 

@@ -9,8 +9,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import org.agrona.DirectBuffer;
 import org.tallystick.base.AtomicFile;
 import org.tallystick.base.OwnerOnly;
 import org.tallystick.codecs.DecimalText;
@@ -25,7 +25,7 @@ import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.storage.WholeFile;
 
 /** The files of a replay: trades, busts and the final book in the format of a flow run, the events if wanted, and the summary. */
-final class ReplayFiles implements FrameHandler, Closeable {
+final class ReplayFiles implements Closeable {
     private static final long COUNTER_MASK = (1L << 51) - 1;
 
     private final Path folder;
@@ -33,8 +33,8 @@ final class ReplayFiles implements FrameHandler, Closeable {
     private final AtomicFile book;
     private final Lines trades;
     private final Lines events;
+    private final List<Lines> opened = new ArrayList<>();
     private final FrameLines lines = new FrameLines();
-    private final EventFrame frame = new EventFrame();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TradeDecoder trade = new TradeDecoder();
     private final TradeBustedDecoder bust = new TradeBustedDecoder();
@@ -87,27 +87,23 @@ final class ReplayFiles implements FrameHandler, Closeable {
                                 + asset.quantity(hasFees ? trade.sellFee() : 0));
     }
 
-    @Override
-    public void onFrame(long begin, long end, DirectBuffer buffer, int offset, int length) {
-        frame.wrap(buffer, offset, length);
-        while (frame.next()) {
-            if (frame.templateId() != SessionCreatedDecoder.TEMPLATE_ID) {
-                lines.learn(frame);
-            }
-            if (frame.templateId() == AssetDefinedDecoder.TEMPLATE_ID) {
-                addColumnsOfMoney();
-            } else if (frame.templateId() == TradeDecoder.TEMPLATE_ID) {
-                onTrade();
-            } else if (frame.templateId() == TradeBustedDecoder.TEMPLATE_ID) {
-                onBust();
-            }
-            if (events != null) {
-                events.add(frame.seq() + " " + lines.event(frame));
-            }
+    void onEvent(EventFrame frame) {
+        if (frame.templateId() != SessionCreatedDecoder.TEMPLATE_ID) {
+            lines.learn(frame);
+        }
+        if (frame.templateId() == AssetDefinedDecoder.TEMPLATE_ID) {
+            addColumnsOfMoney();
+        } else if (frame.templateId() == TradeDecoder.TEMPLATE_ID) {
+            onTrade(frame);
+        } else if (frame.templateId() == TradeBustedDecoder.TEMPLATE_ID) {
+            onBust(frame);
+        }
+        if (events != null) {
+            events.add(frame.seq() + " " + lines.event(frame));
         }
     }
 
-    private void onTrade() {
+    private void onTrade(EventFrame frame) {
         trade.wrapAndApplyHeader(frame.buffer(), frame.offset(), header);
         Name instrument = lines.names.instrument(trade.instrumentId());
         trades.add(
@@ -121,7 +117,7 @@ final class ReplayFiles implements FrameHandler, Closeable {
                 trade.aggressor().name().charAt(0) + moneyOfTrade());
     }
 
-    private void onBust() {
+    private void onBust(EventFrame frame) {
         if (busts == null) {
             try {
                 busts = new Lines("busts.csv");
@@ -144,12 +140,8 @@ final class ReplayFiles implements FrameHandler, Closeable {
 
     /** Writes the book and the summary, and gives the files their names. */
     void complete(String summary) throws IOException {
-        trades.complete();
-        if (busts != null) {
-            busts.complete();
-        }
-        if (events != null) {
-            events.complete();
+        for (Lines each : opened) {
+            each.complete();
         }
         BookCsv.write(engine, List.of(), book.draft());
         book.commit();
@@ -159,12 +151,8 @@ final class ReplayFiles implements FrameHandler, Closeable {
     @Override
     public void close() throws IOException {
         book.close();
-        trades.close();
-        if (busts != null) {
-            busts.close();
-        }
-        if (events != null) {
-            events.close();
+        for (Lines each : opened) {
+            each.close();
         }
     }
 
@@ -176,6 +164,7 @@ final class ReplayFiles implements FrameHandler, Closeable {
         private Lines(String name) throws IOException {
             file = AtomicFile.of(folder.resolve(name), ".part");
             out = open();
+            opened.add(this);
         }
 
         private BufferedWriter open() throws IOException {

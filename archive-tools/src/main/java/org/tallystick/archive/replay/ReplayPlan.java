@@ -28,32 +28,6 @@ public record ReplayPlan(
         return new ReplayPlan(Start.OLDEST, 0, TO_THE_END, TO_THE_END, false, true, null, false);
     }
 
-    public ReplayPlan fromLatestSnapshot() {
-        return new ReplayPlan(
-                Start.LATEST_SNAPSHOT, 0, toPosition, toTimeNs, isUncommitted, isCompared, out, hasEvents);
-    }
-
-    public ReplayPlan fromSnapshot(long logPosition) {
-        return new ReplayPlan(
-                Start.SNAPSHOT_AT, logPosition, toPosition, toTimeNs, isUncommitted, isCompared, out, hasEvents);
-    }
-
-    public ReplayPlan toPosition(long logPosition) {
-        return new ReplayPlan(start, fromPosition, logPosition, toTimeNs, isUncommitted, isCompared, out, hasEvents);
-    }
-
-    public ReplayPlan toTime(long engineTimeNs) {
-        return new ReplayPlan(start, fromPosition, toPosition, engineTimeNs, isUncommitted, isCompared, out, hasEvents);
-    }
-
-    public ReplayPlan withUncommitted() {
-        return new ReplayPlan(start, fromPosition, toPosition, toTimeNs, true, isCompared, out, hasEvents);
-    }
-
-    public ReplayPlan withoutComparison() {
-        return new ReplayPlan(start, fromPosition, toPosition, toTimeNs, isUncommitted, false, out, hasEvents);
-    }
-
     public ReplayPlan writing(Path folder, boolean events) {
         return new ReplayPlan(start, fromPosition, toPosition, toTimeNs, isUncommitted, isCompared, folder, events);
     }

@@ -28,7 +28,7 @@ public final class ReplayRun {
     private final NodeSource node;
     private final ReplayPlan plan;
     private final JobProgress progress;
-    private final EventFrame frame = new EventFrame();
+
     private final HashReportedDecoder reported = new HashReportedDecoder();
     private HashRequests hashRequests = new HashRequests(0, 0, 0, 0, 0);
     private long events;
@@ -47,7 +47,7 @@ public final class ReplayRun {
     public ReplayResult run() throws IOException {
         long committed = node.committed();
         long wanted = plan.end(node, committed);
-        try (LogReplay replay = open(wanted).tellingEvents(this::onEvents);
+        try (LogReplay replay = open(wanted).tellingEvents(this::onEvent);
                 RecordedComparison recorded =
                         plan.isCompared() ? new RecordedComparison(node, replay.eventPosition()) : null;
                 ReplayFiles written =
@@ -126,22 +126,21 @@ public final class ReplayRun {
         }
     }
 
-    private void onEvents(long begin, long end, DirectBuffer buffer, int offset, int length) {
-        frame.wrap(buffer, offset, length);
-        while (frame.next()) {
-            events++;
-
-            if (frame.templateId() == TradeDecoder.TEMPLATE_ID) {
-                trades++;
-            } else if (frame.templateId() == HashReportedDecoder.TEMPLATE_ID) {
-                reported.wrap(
-                        buffer, frame.block(), HashReportedDecoder.BLOCK_LENGTH, HashReportedDecoder.SCHEMA_VERSION);
-                hashRequests = new HashRequests(
-                        hashRequests.count() + 1, frame.seq(), frameEnd, reported.marketHash(), reported.stateHash());
-            }
+    private void onEvent(EventFrame event) {
+        events++;
+        if (event.templateId() == TradeDecoder.TEMPLATE_ID) {
+            trades++;
+        } else if (event.templateId() == HashReportedDecoder.TEMPLATE_ID) {
+            reported.wrap(
+                    event.buffer(),
+                    event.block(),
+                    HashReportedDecoder.BLOCK_LENGTH,
+                    HashReportedDecoder.SCHEMA_VERSION);
+            hashRequests = new HashRequests(
+                    hashRequests.count() + 1, event.seq(), frameEnd, reported.marketHash(), reported.stateHash());
         }
         if (files != null) {
-            files.onFrame(begin, end, buffer, offset, length);
+            files.onEvent(event);
         }
     }
 

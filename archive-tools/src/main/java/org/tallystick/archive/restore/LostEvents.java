@@ -8,6 +8,7 @@ import org.agrona.DirectBuffer;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.client.EventHandler;
 import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.events.AccountClosedDecoder;
 import org.tallystick.codecs.events.CapacitySetDecoder;
@@ -33,23 +34,27 @@ import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.node.storage.StorageException;
 
-/** What a record has after the last event that is restored. */
-public final class LostEvents {
+/**
+ * What a record has after the last event that is restored.
+ *
+ * @param firstSeq 0 where the record has nothing later. It lies beyond the span's next event where the record was purged
+ * @param lastTimeNs log time of the last event
+ * @param counts how many of each kind that an operator must follow up, by its name in the plural
+ * @param revokedTokens API tokens that the restored exchange does not know as revoked
+ * @param damage what ended the reading early, or null
+ */
+public record LostEvents(
+        long firstSeq,
+        long lastSeq,
+        long lastTimeNs,
+        Map<String, Long> counts,
+        List<RevokedKey> revokedKeys,
+        List<TokenTable.Entry> revokedTokens,
+        String damage) {
     private static final int FRAMES_A_REPORT = 4096;
-
-    private final Map<String, Long> counts = new LinkedHashMap<>();
-    private final List<RevokedKey> revokedKeys = new ArrayList<>();
-    private final TokenTable tokens = new TokenTable();
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private long firstSeq;
-    private long lastSeq;
-    private long lastTimeNs;
-    private String damage;
 
     /** A key that the restored exchange does not know as revoked. */
     public record RevokedKey(String publicKey, String owner, String client) {}
-
-    private LostEvents() {}
 
     /**
      * Reads a record from the end of a span on, as far as it can be read.
@@ -57,12 +62,10 @@ public final class LostEvents {
      * @throws StorageException where it is the record of another cluster or history
      */
     public static LostEvents of(NodeSource record, RecordSpan span, JobProgress progress) {
-        LostEvents lost = new LostEvents();
+        Collector lost = new Collector();
         long from = span.eventsTo().eventSeq() + 1;
         long clusterId = EventReader.clusterId(record);
-        try (EventReader reader = new EventReader(
-                record,
-                (seq, topic, templateId, buffer, offset, length) -> lost.onEvent(seq, templateId, buffer, offset))) {
+        try (EventReader reader = new EventReader(record, lost)) {
             reader.seekEnd();
             long end = reader.nextSeq();
             reader.seekSeq(from);
@@ -81,23 +84,14 @@ public final class LostEvents {
                     progress.onProgress("reading " + record.name(), "events", reader.nextSeq() - from, end - from);
                 }
             }
-            lost.lastTimeNs = reader.logTimeNs();
-            lost.damage = reader.damage();
-        }
-        return lost;
-    }
-
-    private void onEvent(long seq, int templateId, DirectBuffer buffer, int offset) {
-        firstSeq = firstSeq == 0 ? seq : firstSeq;
-        lastSeq = seq;
-        String kind = kindOf(templateId, buffer, offset);
-        if (kind != null) {
-            counts.merge(kind, 1L, Long::sum);
-        } else if (templateId == KeyRevokedDecoder.TEMPLATE_ID) {
-            KeyRevokedDecoder key = new KeyRevokedDecoder().wrapAndApplyHeader(buffer, offset, header);
-            revokedKeys.add(new RevokedKey(key.publicKey(), key.owner(), key.client()));
-        } else if (templateId == TokenRevokedDecoder.TEMPLATE_ID) {
-            tokens.onEvent(seq, 0, templateId, buffer, offset, 0);
+            return new LostEvents(
+                    lost.firstSeq,
+                    lost.lastSeq,
+                    reader.logTimeNs(),
+                    lost.counts,
+                    lost.revokedKeys,
+                    lost.tokens.all(),
+                    reader.damage());
         }
     }
 
@@ -136,36 +130,27 @@ public final class LostEvents {
         };
     }
 
-    /** 0 where the record has nothing later. It lies beyond the span's next event where the record was purged. */
-    public long firstSeq() {
-        return firstSeq;
-    }
+    private static final class Collector implements EventHandler {
+        private final Map<String, Long> counts = new LinkedHashMap<>();
+        private final List<RevokedKey> revokedKeys = new ArrayList<>();
+        private final TokenTable tokens = new TokenTable();
+        private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        private long firstSeq;
+        private long lastSeq;
 
-    public long lastSeq() {
-        return lastSeq;
-    }
-
-    /** Log time of the last event. */
-    public long lastTimeNs() {
-        return lastTimeNs;
-    }
-
-    /** How many of each kind that an operator must follow up, by its name in the plural. */
-    public Map<String, Long> counts() {
-        return counts;
-    }
-
-    public List<RevokedKey> revokedKeys() {
-        return revokedKeys;
-    }
-
-    /** API tokens that the restored exchange does not know as revoked. */
-    public List<TokenTable.Entry> revokedTokens() {
-        return tokens.all();
-    }
-
-    /** What ended the reading early, or null. */
-    public String damage() {
-        return damage;
+        @Override
+        public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
+            firstSeq = firstSeq == 0 ? seq : firstSeq;
+            lastSeq = seq;
+            String kind = kindOf(templateId, buffer, offset);
+            if (kind != null) {
+                counts.merge(kind, 1L, Long::sum);
+            } else if (templateId == KeyRevokedDecoder.TEMPLATE_ID) {
+                KeyRevokedDecoder key = new KeyRevokedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                revokedKeys.add(new RevokedKey(key.publicKey(), key.owner(), key.client()));
+            } else if (templateId == TokenRevokedDecoder.TEMPLATE_ID) {
+                tokens.onEvent(seq, 0, templateId, buffer, offset, 0);
+            }
+        }
     }
 }

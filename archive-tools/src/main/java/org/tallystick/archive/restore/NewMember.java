@@ -32,7 +32,6 @@ public final class NewMember {
             Reseed.noteEmptyStart(node.folder());
             copy.beginAnew();
             if (span != null) {
-                NodeCopy.checkRoom(List.of(copy), span);
                 copy.write(span, progress);
             }
             copy.finish();

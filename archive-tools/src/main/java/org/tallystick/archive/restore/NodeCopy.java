@@ -153,8 +153,9 @@ final class NodeCopy implements AutoCloseable {
         }
     }
 
-    /** Copies the record of a cluster that keeps running. */
+    /** Copies the record of a cluster that keeps running, if the disk has room for it. */
     void write(RecordSpan span, JobProgress progress) throws IOException {
+        checkRoom(List.of(this), span);
         write(span, span.logTo(), null, progress);
     }
 

@@ -39,7 +39,6 @@ public final class PeerCopier implements RecordCopier {
                         + span.source().name() + ", up to event "
                         + span.eventsTo().eventSeq());
                 copy.beginAnew();
-                NodeCopy.checkRoom(List.of(copy), span);
                 copy.write(span, JobProgress.NONE);
             } catch (StorageException e) {
                 if (ReseedPlan.needsCopy(peers)) {

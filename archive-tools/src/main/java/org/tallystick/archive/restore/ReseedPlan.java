@@ -89,7 +89,6 @@ public record ReseedPlan(RecordSpan span) {
     public void run(NodeConfig node, JobProgress progress) throws IOException {
         try (NodeCopy copy = new NodeCopy(node)) {
             copy.begin();
-            NodeCopy.checkRoom(List.of(copy), span);
             copy.write(span, progress);
             copy.finish();
         }

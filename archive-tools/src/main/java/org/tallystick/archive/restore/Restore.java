@@ -4,10 +4,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.agrona.CloseHelper;
 import org.tallystick.archive.backup.Backup;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.JobProgress;
+import org.tallystick.archive.source.LogEntry;
+import org.tallystick.archive.source.LogReader;
+import org.tallystick.archive.source.NodeSource;
+import org.tallystick.codecs.keys.KeyPrincipal;
 import org.tallystick.engine.session.Generations;
 import org.tallystick.node.NodeConfig;
 import org.tallystick.node.storage.CopyNote;
@@ -70,6 +76,21 @@ public final class Restore {
             throws IOException {
         // Closing a retired site would let an operator open it beside its successor.
         run(members, span, isShard, endsRetired(span) ? Generations.PLAIN_RESTORE : Generations.NO_TAKEOVER, progress);
+    }
+
+    /** The public keys that connected as bootstrap keys, for a backup that has no settings. It reads the whole log. */
+    public static Set<String> loggedBootstrapKeys(NodeSource source) {
+        Set<String> keys = new TreeSet<>();
+        try (LogReader reader = new LogReader(source.frames(source.log()), Long.MAX_VALUE, () -> false)) {
+            LogEntry entry = new LogEntry();
+            while (reader.next(entry)) {
+                KeyPrincipal proof = entry.kind() == LogEntry.Kind.CONNECTION_OPENED ? entry.proof() : null;
+                if (proof != null && proof.isBootstrap()) {
+                    keys.add(proof.publicKey());
+                }
+            }
+        }
+        return keys;
     }
 
     private static boolean endsRetired(RecordSpan span) {

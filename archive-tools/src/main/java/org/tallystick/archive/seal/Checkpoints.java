@@ -39,12 +39,7 @@ public record Checkpoints(List<SignedCheckpoint> all, byte[] salt, SealFolder fo
         return new Checkpoints(verified(files, key::forOrigin), SealFolder.readSalt(salt), null);
     }
 
-    /** The checkpoint in a file, which may also be a proof. */
-    public static SignedCheckpoint verified(Path file, SealKey key) {
-        return verifiedBy(file, origin -> key);
-    }
-
-    /** The same, with the key that its origin calls for. */
+    /** The checkpoint in a file, which may also be a proof, verified with the key that its origin calls for. */
     public static SignedCheckpoint verifiedBy(Path file, Function<String, SealKey> keys) {
         return SealText.read(file, text -> {
             SignedCheckpoint checkpoint = text.startsWith(InclusionProof.HEAD)

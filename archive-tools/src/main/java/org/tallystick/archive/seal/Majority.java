@@ -4,6 +4,7 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeLostException;
@@ -160,35 +161,31 @@ final class Majority implements AutoCloseable {
 
     /** Whether too few sources had more than this when they were first read. */
     boolean isAtEnd(long nextSeq) {
-        int left = voices.length;
-        for (Voice voice : voices) {
-            left -= voice.failure != null || voice.endSeq <= nextSeq ? 1 : 0;
-        }
-        return left < needed;
+        return !isMajority(voice -> voice.failure == null && voice.endSeq > nextSeq);
     }
 
     /** Whether a majority is being read, and has given all that it had when it was opened. */
     boolean isCaughtUp() {
-        int current = 0;
-        for (Voice voice : voices) {
-            current += voice.isOpen && voice.source.isAtEnd() ? 1 : 0;
-        }
-        return current >= needed;
+        return isMajority(voice -> voice.isOpen && voice.source.isAtEnd());
     }
 
     /** Whether so many sources end before the seal, or contradict it, that the others are no majority. */
     boolean isShort() {
-        int left = voices.length;
+        return !isMajority(voice -> !voice.source.isShort() && !(voice.failure instanceof ContradictingNodesException));
+    }
+
+    private boolean isMajority(Predicate<Voice> isSo) {
+        int count = 0;
         for (Voice voice : voices) {
-            left -= voice.source.isShort() || voice.failure instanceof ContradictingNodesException ? 1 : 0;
+            count += isSo.test(voice) ? 1 : 0;
         }
-        return left < needed;
+        return count >= needed;
     }
 
     /** The last event that a majority is known to have; 0 if that is not known. */
     long lastSeq() {
         return Arrays.stream(voices)
-                .mapToLong(voice -> voice.source.lastSeq())
+                .mapToLong(voice -> voice.source.lastSeq)
                 .sorted()
                 .toArray()[voices.length - needed];
     }

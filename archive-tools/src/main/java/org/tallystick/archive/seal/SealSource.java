@@ -25,6 +25,9 @@ public abstract class SealSource {
     final String name;
     final Transactions waiting = new Transactions();
 
+    /** The node's last event; 0 if that is not known. */
+    long lastSeq;
+
     private SealSource(String name) {
         this.name = name;
     }
@@ -61,9 +64,6 @@ public abstract class SealSource {
 
     /** Whether only opening it again can show new events. */
     abstract boolean isStale(long nowNs);
-
-    /** The node's last event; 0 if that is not known. */
-    abstract long lastSeq();
 
     /** Why it gives no events, as far as that is known. */
     abstract String silence();
@@ -129,11 +129,6 @@ public abstract class SealSource {
         }
 
         @Override
-        long lastSeq() {
-            return 0;
-        }
-
-        @Override
         String silence() {
             return lost == null ? "has no new events" : lost;
         }
@@ -149,7 +144,6 @@ public abstract class SealSource {
         private final Supplier<NodeSource> opener;
         private NodeSource node;
         private EventReader reader;
-        private long lastSeq;
         private boolean isShort;
         private boolean isAtEnd;
         private long readNs;
@@ -218,11 +212,6 @@ public abstract class SealSource {
         @Override
         boolean isStale(long nowNs) {
             return isAtEnd && nowNs - readNs >= SILENCE_NS;
-        }
-
-        @Override
-        long lastSeq() {
-            return lastSeq;
         }
 
         @Override

@@ -149,11 +149,6 @@ public final class LogReader implements AutoCloseable {
         limit = position;
     }
 
-    /** Position at which the last entry begins. */
-    public long begin() {
-        return messages.begin();
-    }
-
     /** Position behind the last entry. */
     public long end() {
         return end;

@@ -67,7 +67,7 @@ final class EventsCheck {
         this.run = new CheckRun(node.name(), CHAIN);
         this.scan = new FrameScan(node, node.events(), broken);
         this.books = new BooksCheck(node);
-        this.chain = node.events().startPosition() == 0 ? new EventChain(EventStreamPoint.BEGINNING) : new EventChain();
+        this.chain = EventChain.atStartOf(node.events());
     }
 
     void run(Work work) {

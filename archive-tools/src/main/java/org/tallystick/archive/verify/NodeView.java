@@ -228,11 +228,6 @@ final class NodeView implements NodeSource {
         return new RecordingFrames(recording, from, Math.min(limit, limit(recording)));
     }
 
-    @Override
-    public void close() {
-        // What is open belongs to the frames that were handed out.
-    }
-
     /** Whether a running node has removed a recording since: it does that with snapshots that newer ones replace. */
     boolean hasRemoved(long recordingId) {
         return isLive
@@ -265,7 +260,7 @@ final class NodeView implements NodeSource {
             unforcedEnd = end.isTorn() && end.position() >= noted ? end : null;
         }
         eventLimit = Long.MAX_VALUE;
-        try (EventReader reader = new EventReader(this, (seq, topic, templateId, buffer, offset, length) -> {})) {
+        try (EventReader reader = new EventReader(this)) {
             committed = Math.max(committed, NodeSource.super.committed());
             reader.seekEnd();
             eventLimit = Math.max(noted, reader.position());

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.tallystick.archive.internal.TextTable;
 import org.tallystick.archive.source.Text;
 import org.tallystick.codecs.HighWaterMark;
 import org.tallystick.codecs.types.LedgerAccount;
@@ -61,17 +62,7 @@ public record ReportText(VerifyReport report, List<String> lines) {
                     .toPlainString());
             rows.add(row);
         });
-        StringBuilder format = new StringBuilder();
-        for (int i = 0; i < rows.get(0).size(); i++) {
-            int column = i;
-            format.append(i == 0 ? "  %-" : "  %")
-                    .append(rows.stream()
-                            .mapToInt(row -> row.get(column).length())
-                            .max()
-                            .orElseThrow())
-                    .append('s');
-        }
-        rows.forEach(row -> add(format.toString(), row.toArray()));
+        TextTable.lines(rows, List.of("trial balance")).forEach(line -> lines.add("  " + line));
         if (assets.size() > MAX_ASSETS) {
             add("  %,d more assets; --json has all", assets.size() - MAX_ASSETS);
         }

@@ -102,7 +102,7 @@ class ReplayRunTest {
         assertEquals(
                 "3,1709290922141000000,ABC,11.00,5,70,50",
                 Files.readAllLines(folder.resolve("busts.csv")).get(1));
-        assertNull(new ReplayRun(day, ReplayPlan.all().fromLatestSnapshot(), JobProgress.NONE)
+        assertNull(new ReplayRun(day, Plans.fromLatestSnapshot(), JobProgress.NONE)
                 .run()
                 .record()
                 .difference());
@@ -113,8 +113,8 @@ class ReplayRunTest {
         ReplayResult all = run(ReplayPlan.all());
         LogEntries.Snapshot snapshot = NodeFolder.open(stored.path).snapshots().get(0);
 
-        ReplayResult latest = run(ReplayPlan.all().fromLatestSnapshot());
-        ReplayResult named = run(ReplayPlan.all().fromSnapshot(snapshot.logPosition()));
+        ReplayResult latest = run(Plans.fromLatestSnapshot());
+        ReplayResult named = run(Plans.fromSnapshot(snapshot.logPosition()));
 
         assertTrue(latest.isGood(), () -> latest.doubts().toString());
         assertEquals(snapshot.logPosition(), latest.start().logPosition());
@@ -129,8 +129,7 @@ class ReplayRunTest {
 
     @Test
     void shouldSayWhichSnapshotsThereAreWhereTheNamedOneIsNot() {
-        StorageException failure =
-                assertThrows(StorageException.class, () -> run(ReplayPlan.all().fromSnapshot(17)));
+        StorageException failure = assertThrows(StorageException.class, () -> run(Plans.fromSnapshot(17)));
 
         long position = NodeFolder.open(stored.path).snapshots().get(0).logPosition();
         assertEquals(stored.path + " has no snapshot at log position 17; it has " + position, failure.getMessage());
@@ -141,9 +140,9 @@ class ReplayRunTest {
         ReplayResult all = run(ReplayPlan.all());
         long somewhere = all.end().logPosition() / 2;
 
-        ReplayResult half = run(ReplayPlan.all().toPosition(somewhere));
-        ReplayResult again = run(ReplayPlan.all().toPosition(half.end().logPosition()));
-        ReplayResult before = run(ReplayPlan.all().toPosition(half.end().logPosition() - 1));
+        ReplayResult half = run(Plans.toPosition(somewhere));
+        ReplayResult again = run(Plans.toPosition(half.end().logPosition()));
+        ReplayResult before = run(Plans.toPosition(half.end().logPosition() - 1));
 
         assertTrue(half.isGood(), () -> half.doubts().toString());
         assertTrue(half.end().logPosition() <= somewhere);
@@ -155,21 +154,17 @@ class ReplayRunTest {
     @Test
     void shouldEndBehindTheLastTransactionOfATime() {
         ReplayResult all = run(ReplayPlan.all());
-        long timeNs = run(ReplayPlan.all().toPosition(all.end().logPosition() / 2))
-                .end()
-                .engineTimeNs();
+        long timeNs = run(Plans.toPosition(all.end().logPosition() / 2)).end().engineTimeNs();
 
-        ReplayResult atTime = run(ReplayPlan.all().toTime(timeNs));
-        ReplayResult before = run(ReplayPlan.all().toTime(timeNs - 1));
+        ReplayResult atTime = run(Plans.toTime(timeNs));
+        ReplayResult before = run(Plans.toTime(timeNs - 1));
 
         assertTrue(atTime.isGood(), () -> atTime.doubts().toString());
         assertEquals(timeNs, atTime.end().engineTimeNs());
         assertEquals(lastEventUpTo(timeNs), atTime.end().eventSeq());
         assertTrue(before.end().engineTimeNs() < timeNs);
         assertEquals(lastEventUpTo(timeNs - 1), before.end().eventSeq());
-        assertEquals(
-                all.hashes(),
-                run(ReplayPlan.all().toTime(all.end().engineTimeNs())).hashes());
+        assertEquals(all.hashes(), run(Plans.toTime(all.end().engineTimeNs())).hashes());
     }
 
     private static long lastEventUpTo(long timeNs) {
@@ -209,7 +204,7 @@ class ReplayRunTest {
     @Test
     void shouldKnowTheNamesWhereItBeginsWithASnapshot() throws IOException {
         run(ReplayPlan.all().writing(folder.resolve("all"), true));
-        run(ReplayPlan.all().fromLatestSnapshot().writing(folder.resolve("later"), true));
+        run(Plans.fromLatestSnapshot().writing(folder.resolve("later"), true));
 
         for (String name : List.of("trades.csv", "events.txt")) {
             List<String> all = Files.readAllLines(folder.resolve("all").resolve(name));
@@ -372,7 +367,7 @@ class ReplayRunTest {
             StoredRecording.cut(node.events(), at);
         }
 
-        ReplayResult result = run(copy, ReplayPlan.all().withUncommitted());
+        ReplayResult result = run(copy, Plans.withUncommitted());
 
         assertNull(result.record().difference());
         assertTrue(result.isGood(), () -> result.doubts().toString());
@@ -412,7 +407,7 @@ class ReplayRunTest {
                     0);
         }
 
-        ReplayResult result = run(copy, ReplayPlan.all().withUncommitted());
+        ReplayResult result = run(copy, Plans.withUncommitted());
 
         assertNull(result.record().difference());
         assertTrue(result.record().damage().startsWith("the checksum of the frame at "), result.record()::toString);
@@ -427,7 +422,7 @@ class ReplayRunTest {
                     StoredRecording.find(
                             node.events(), data -> frame(data).header().firstSeq() > 900));
         }
-        ReplayResult all = run(copy, ReplayPlan.all().withUncommitted());
+        ReplayResult all = run(copy, Plans.withUncommitted());
 
         ReplayResult committed = run(copy, ReplayPlan.all());
 
@@ -549,7 +544,7 @@ class ReplayRunTest {
             StoredRecording.forge(node.events(), 0, data -> data.putByte(40, (byte) 1));
         }
 
-        ReplayResult result = run(copy, ReplayPlan.all().withoutComparison());
+        ReplayResult result = run(copy, Plans.withoutComparison());
 
         assertTrue(result.isGood());
         assertNull(result.record());

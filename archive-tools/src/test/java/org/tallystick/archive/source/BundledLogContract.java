@@ -35,6 +35,7 @@ import org.tallystick.archive.query.Past;
 import org.tallystick.archive.query.Place;
 import org.tallystick.archive.query.SessionHistory;
 import org.tallystick.archive.query.StateAt;
+import org.tallystick.archive.replay.Plans;
 import org.tallystick.archive.replay.ReplayPlan;
 import org.tallystick.archive.replay.ReplayResult;
 import org.tallystick.archive.replay.ReplayRun;
@@ -148,8 +149,8 @@ abstract class BundledLogContract {
         List<Long> others = alone.positions();
         assertEquals(IntStream.of(bundled.bundles).sum(), positions.size());
         for (int i = 0; i < positions.size(); i++) {
-            ReplayResult result = replay(bundled.log, ReplayPlan.all().toPosition(positions.get(i)));
-            ReplayResult expected = replay(alone.log, ReplayPlan.all().toPosition(others.get(i)));
+            ReplayResult result = replay(bundled.log, Plans.toPosition(positions.get(i)));
+            ReplayResult expected = replay(alone.log, Plans.toPosition(others.get(i)));
 
             assertEquals(List.of(), result.doubts());
             assertEquals(positions.get(i), result.end().logPosition());

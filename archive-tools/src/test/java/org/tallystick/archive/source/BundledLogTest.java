@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.archive.dump.DumpFilter;
 import org.tallystick.archive.dump.DumpFormat;
+import org.tallystick.archive.replay.Plans;
 import org.tallystick.archive.replay.ReplayPlan;
 import org.tallystick.archive.replay.ReplayResult;
 
@@ -35,7 +36,7 @@ final class BundledLogTest extends BundledLogContract {
             assertEquals(killed.orders - 2, result.tail().entries());
             assertEquals(
                     bundled.log.engine().stateHash(),
-                    replay(node, ReplayPlan.all().withUncommitted()).hashes().state());
+                    replay(node, Plans.withUncommitted()).hashes().state());
         }
         assertTrue(findings.removeIf(finding -> finding.startsWith("TAIL_UNCOMMITTED")), findings::toString);
         assertEquals(findings(alone, "alone"), findings);

@@ -24,6 +24,7 @@ import org.tallystick.archive.query.Past;
 import org.tallystick.archive.query.Place;
 import org.tallystick.archive.query.StateAt;
 import org.tallystick.archive.replay.EventFrame;
+import org.tallystick.archive.replay.Plans;
 import org.tallystick.archive.replay.ReplayPlan;
 import org.tallystick.archive.replay.live.LivePlay;
 import org.tallystick.archive.replay.live.PlayResult;
@@ -210,7 +211,7 @@ final class JoinedLogTest extends BundledLogContract {
         day.send(day.pack(3));
         long second = day.log.logPosition() - 1;
 
-        for (ReplayPlan plan : List.of(ReplayPlan.all(), ReplayPlan.all().toPosition(second))) {
+        for (ReplayPlan plan : List.of(ReplayPlan.all(), Plans.toPosition(second))) {
             assertEquals(second, replay(day.log, plan).record().difference().logPosition());
         }
     }
@@ -271,7 +272,7 @@ final class JoinedLogTest extends BundledLogContract {
     @Test
     @Tag("slow")
     void shouldPlayRowsLive() throws IOException {
-        ReplayPlan plan = ReplayPlan.all().toPosition(bundled.positions().get(20));
+        ReplayPlan plan = Plans.toPosition(bundled.positions().get(20));
         PlayResult result = new LivePlay(bundled.log, plan, Speed.MAX, null, QUIET).run();
 
         assertTrue(result.isSame(), result::toString);

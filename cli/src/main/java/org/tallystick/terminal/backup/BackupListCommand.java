@@ -150,20 +150,16 @@ final class BackupListCommand extends TallyCommand {
                     run.run,
                     BackupText.time(Instant.parse(run.createdAt)),
                     BackupText.time(Instant.parse(run.recordTime)),
-                    Text.count(run.lastEvent),
-                    Text.count(run.logEnd),
-                    Text.count(run.bytes),
+                    run.lastEvent,
+                    run.logEnd,
+                    run.bytes,
                     run.snapshots,
                     run.source);
         }
         print(runs);
         TextTable snapshots = new TextTable("snapshot at log position", "last event", "bytes", "increment");
         for (Snapshot snapshot : snapshots(backup)) {
-            snapshots.row(
-                    Text.count(snapshot.logPosition),
-                    Text.count(snapshot.lastEvent),
-                    Text.count(snapshot.bytes),
-                    snapshot.run);
+            snapshots.row(snapshot.logPosition, snapshot.lastEvent, snapshot.bytes, snapshot.run);
         }
         print(snapshots);
     }

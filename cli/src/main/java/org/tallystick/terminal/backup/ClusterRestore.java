@@ -255,8 +255,7 @@ public final class ClusterRestore {
         // Where the backup has no settings, those of the cluster's own directory are what held before.
         boolean isOwn = saved.requiresKeys == null
                 && (SettingsNote.readClusterId(folder) == plan.span.clusterId()
-                        || !Collections.disjoint(
-                                bootstrapKeysOf(folder), saved.logged().bootstrapKeys()));
+                        || !Collections.disjoint(bootstrapKeysOf(folder), Restore.loggedBootstrapKeys(plan.backup)));
         if (!isOwn) {
             Map<String, String> judged = new TreeMap<>(settings);
             judged.keySet().removeIf(key -> SavedSettings.DURABILITY.equals(key) && wanted.containsKey(key));

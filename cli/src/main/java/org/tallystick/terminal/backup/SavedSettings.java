@@ -14,7 +14,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.tallystick.archive.backup.Attachments;
 import org.tallystick.archive.backup.Backup;
-import org.tallystick.archive.restore.LoggedAccess;
 import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.SettingsNote;
@@ -48,11 +47,7 @@ public final class SavedSettings {
     /** Null if it is not known. */
     final Path directory;
 
-    private final Backup backup;
-    private LoggedAccess logged;
-
     public SavedSettings(Backup backup) throws IOException {
-        this.backup = backup;
         files = backup.attachments().settings();
         cluster = parse(SettingFiles.CLUSTER);
         StoredThreading.decode(cluster);
@@ -117,13 +112,6 @@ public final class SavedSettings {
         return directory != null
                 && Files.exists(directory.resolve(SettingFiles.CLUSTER))
                 && !(Files.exists(target) && Files.isSameFile(directory, target));
-    }
-
-    LoggedAccess logged() {
-        if (logged == null) {
-            logged = LoggedAccess.of(backup);
-        }
-        return logged;
     }
 
     /** A line for each setting with which a target would ask for less. */

@@ -205,7 +205,7 @@ public final class LogExportCommand extends TallyCommand {
         }
         if (shards.numbers().isEmpty()) {
             return isStore
-                    ? intoStore(shards, progress)
+                    ? intoStore(RowStore.at(to), shards::node, "", progress)
                     : intoFiles(files(Path.of(to), progress), shards::node, progress);
         }
         return isStore
@@ -312,25 +312,19 @@ public final class LogExportCommand extends TallyCommand {
                             result -> report("shard " + shard + ": ", result));
                 });
             }
-            return shards.inTurn(shard -> {
-                try (NodeSource node = shards.node(shard)) {
-                    ExportResult result = new StoreExport(stores.get(shard), options, progress)
-                            .recorded(node, end(), () -> isStopped);
-                    progress.close();
-                    return report("shard " + shard + ": ", result);
-                }
-            });
+            return shards.inTurn(
+                    shard -> intoStore(stores.get(shard), () -> shards.node(shard), "shard " + shard + ": ", progress));
         }
     }
 
-    private int intoStore(ShardJobs shards, Progress progress) {
-        StoreExport export = new StoreExport(RowStore.at(to), options(), progress);
+    private int intoStore(RowStore store, Supplier<NodeSource> source, String lead, Progress progress) {
+        StoreExport export = new StoreExport(store, options(), progress);
         ExportResult result;
-        try (NodeSource node = shards.node()) {
+        try (NodeSource node = source.get()) {
             result = export.recorded(node, end(), () -> isStopped);
         }
         progress.close();
-        return report("", result);
+        return report(lead, result);
     }
 
     private long end() {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.tallystick.archive.replay.ReplayPlan;
+import org.tallystick.archive.replay.ReplayPlan.Start;
 import org.tallystick.archive.replay.ReplayRuns;
 import org.tallystick.archive.replay.live.LivePlay;
 import org.tallystick.archive.replay.live.PlayResult;
@@ -132,20 +133,20 @@ final class LogReplayCommand extends TallyCommand {
     }
 
     private ReplayPlan plan() {
-        ReplayPlan plan = ReplayPlan.all();
-        if (fromSnapshot != null) {
-            boolean isLatest = fromSnapshot.equals("latest");
-            check(
-                    isLatest || fromSnapshot.matches("[0-9]{1,18}"),
-                    "--from-snapshot must be 'latest' or a position of the log but was '" + fromSnapshot + "'");
-            plan = isLatest ? plan.fromLatestSnapshot() : plan.fromSnapshot(Long.parseLong(fromSnapshot));
-        }
-        if (toTime != null) {
-            plan = plan.toTime(checked("--to: ", () -> EngineTime.parse(toTime)));
-        }
-        plan = toPosition == null ? plan : plan.toPosition(toPosition);
-        plan = isUncommitted ? plan.withUncommitted() : plan;
-        return isNotCompared ? plan.withoutComparison() : plan;
+        boolean isLatest = "latest".equals(fromSnapshot);
+        boolean isNamed = fromSnapshot != null && !isLatest;
+        check(
+                !isNamed || fromSnapshot.matches("[0-9]{1,18}"),
+                "--from-snapshot must be 'latest' or a position of the log but was '" + fromSnapshot + "'");
+        return new ReplayPlan(
+                isNamed ? Start.SNAPSHOT_AT : isLatest ? Start.LATEST_SNAPSHOT : Start.OLDEST,
+                isNamed ? Long.parseLong(fromSnapshot) : 0,
+                toPosition == null ? ReplayPlan.TO_THE_END : toPosition,
+                toTime == null ? ReplayPlan.TO_THE_END : checked("--to: ", () -> EngineTime.parse(toTime)),
+                isUncommitted,
+                !isNotCompared,
+                null,
+                false);
     }
 
     private ReplayPlan planOf(ReplayPlan plan, NodeSource node, int nodes) {

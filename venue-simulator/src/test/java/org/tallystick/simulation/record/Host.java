@@ -67,8 +67,7 @@ final class Host {
         PurgePlan.Reader sealer = new PurgePlan.Reader("the seal", PurgeJob.sealedEvents(seal().state(), backup));
         consent = PurgeConsent.of(
                 backup,
-                PurgePlan.ofSources(
-                        List.of(record.node()), backup, KeptPart.NOTHING, List.of(sealer), JobProgress.NONE));
+                PurgePlan.of(List.of(record.node()), backup, KeptPart.NOTHING, List.of(sealer), JobProgress.NONE));
     }
 
     private void runSealer() throws IOException {

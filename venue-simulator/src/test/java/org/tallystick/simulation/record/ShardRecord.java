@@ -156,7 +156,7 @@ public final class ShardRecord implements ShardListener {
 
     @Override
     public void onPurge(Snapshot oldest) {
-        PurgePlan plan = PurgePlan.ofSources(List.of(node), backup(), KeptPart.NOTHING, List.of(), JobProgress.NONE);
+        PurgePlan plan = PurgePlan.of(List.of(node), backup(), KeptPart.NOTHING, List.of(), JobProgress.NONE);
         for (PurgePlan.Removal removal : purgeLimit.apply(plan).removals()) {
             node.purge(removal);
             venue.counts().fault(removal.isLog() ? "log files purged" : "event files purged");

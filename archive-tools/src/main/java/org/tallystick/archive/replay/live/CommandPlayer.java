@@ -11,7 +11,6 @@ import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.archive.replay.EventFrame;
-import org.tallystick.archive.replay.FrameHandler;
 import org.tallystick.archive.source.LogEntry;
 import org.tallystick.client.ExchangeSession;
 import org.tallystick.client.GenesisParameters;
@@ -44,7 +43,7 @@ import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.engine.session.Session;
 
 /** Sends the commands of a log, each after the engine of the original has applied it. */
-final class CommandPlayer implements FrameHandler, AutoCloseable {
+final class CommandPlayer implements AutoCloseable {
     private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
 
     /** The operator's session that sets the phases and marks which the original set by itself. */
@@ -59,8 +58,6 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
     private final TimedEffects timed = new TimedEffects();
     private final MakerTimes makers = new MakerTimes();
     private final UnsafeBuffer sent = new UnsafeBuffer(new byte[MessageLimits.MAX_CLIENT_MESSAGE_LENGTH]);
-
-    private final EventFrame frame = new EventFrame();
     private final OrderAcceptedDecoder accepted = new OrderAcceptedDecoder();
     private final OrderCancelledDecoder cancel = new OrderCancelledDecoder();
     private final Long2LongHashMap nextSeqs = new Long2LongHashMap(1);
@@ -93,39 +90,36 @@ final class CommandPlayer implements FrameHandler, AutoCloseable {
         exchange = new PlayedExchange(folder, speed, ids);
     }
 
-    @Override
-    public void onFrame(long begin, long end, DirectBuffer buffer, int offset, int length) {
-        trades.onFrame(begin, end, buffer, offset, length);
-        frame.wrap(buffer, offset, length);
-        while (frame.next()) {
-            timed.onEvent(frame);
-            makers.onEvent(frame);
-            if (frame.templateId() == OrderAcceptedDecoder.TEMPLATE_ID && acceptedId == 0) {
-                accepted.wrap(
-                        buffer, frame.block(), OrderAcceptedDecoder.BLOCK_LENGTH, OrderAcceptedDecoder.SCHEMA_VERSION);
-                // A timed mark may let the house trade before the command.
-                acceptedId = accepted.order().accountId() == Contract.HOUSE
-                        ? 0
-                        : accepted.order().orderId();
-            } else if (frame.templateId() == CancelWindowEndedDecoder.TEMPLATE_ID) {
-                windowsEnded++;
-            } else if (frame.templateId() == ParticipantClosedDecoder.TEMPLATE_ID) {
-                exchange.disconnect(WireSchema.events()
-                        .message(frame.templateId())
-                        .field("name")
-                        .text(buffer, frame.block()));
-                sessions.values().removeIf(session -> !exchange.connections.containsValue(session.client));
-            } else if (frame.templateId() == CapacitySetDecoder.TEMPLATE_ID) {
-                isCapacitySet = true;
-            } else if (frame.templateId() == OrderCancelledDecoder.TEMPLATE_ID) {
-                cancel.wrap(buffer, frame.block(), frame.blockLength(), OrderCancelledDecoder.SCHEMA_VERSION);
-                if (cancel.reason() == CancelReason.TAKEOVER) {
-                    cancelled.add(new RestoredOrder(
-                            cancel.order().sessionId(),
-                            cancel.order().accountId(),
-                            cancel.order().instrumentId(),
-                            cancel.order().clOrdId()));
-                }
+    void onEvent(EventFrame frame) {
+        DirectBuffer buffer = frame.buffer();
+        trades.onEvent(frame);
+        timed.onEvent(frame);
+        makers.onEvent(frame);
+        if (frame.templateId() == OrderAcceptedDecoder.TEMPLATE_ID && acceptedId == 0) {
+            accepted.wrap(
+                    buffer, frame.block(), OrderAcceptedDecoder.BLOCK_LENGTH, OrderAcceptedDecoder.SCHEMA_VERSION);
+            // A timed mark may let the house trade before the command.
+            acceptedId = accepted.order().accountId() == Contract.HOUSE
+                    ? 0
+                    : accepted.order().orderId();
+        } else if (frame.templateId() == CancelWindowEndedDecoder.TEMPLATE_ID) {
+            windowsEnded++;
+        } else if (frame.templateId() == ParticipantClosedDecoder.TEMPLATE_ID) {
+            exchange.disconnect(WireSchema.events()
+                    .message(frame.templateId())
+                    .field("name")
+                    .text(buffer, frame.block()));
+            sessions.values().removeIf(session -> !exchange.connections.containsValue(session.client));
+        } else if (frame.templateId() == CapacitySetDecoder.TEMPLATE_ID) {
+            isCapacitySet = true;
+        } else if (frame.templateId() == OrderCancelledDecoder.TEMPLATE_ID) {
+            cancel.wrap(buffer, frame.block(), frame.blockLength(), OrderCancelledDecoder.SCHEMA_VERSION);
+            if (cancel.reason() == CancelReason.TAKEOVER) {
+                cancelled.add(new RestoredOrder(
+                        cancel.order().sessionId(),
+                        cancel.order().accountId(),
+                        cancel.order().instrumentId(),
+                        cancel.order().clOrdId()));
             }
         }
     }

@@ -55,7 +55,7 @@ public record LivePlay(NodeSource node, ReplayPlan plan, Speed speed, Path into,
         CommandPlayer player = new CommandPlayer(speed, folder);
         try (player;
                 LogReplay replay =
-                        LogReplay.fromBeginning(node, limit, FrameHandler.NONE).tellingEvents(player)) {
+                        LogReplay.fromBeginning(node, limit, FrameHandler.NONE).tellingEvents(player::onEvent)) {
             while (replay.next()) {
                 replay.tellHeldEvents();
                 player.play(replay.entry(), replay.engine());
@@ -95,7 +95,8 @@ public record LivePlay(NodeSource node, ReplayPlan plan, Speed speed, Path into,
 
     private static PlayResult.Market market(NodeFolder played) {
         TradeHash trades = new TradeHash();
-        try (LogReplay replay = LogReplay.fromBeginning(played, played.committed(), trades)) {
+        try (LogReplay replay = LogReplay.fromBeginning(played, played.committed(), FrameHandler.NONE)
+                .tellingEvents(trades::onEvent)) {
             while (replay.next()) {
                 // To the end.
             }

@@ -1,7 +1,6 @@
 package org.tallystick.archive.replay.live;
 
 import java.util.ArrayDeque;
-import org.agrona.DirectBuffer;
 import org.tallystick.archive.replay.EventFrame;
 import org.tallystick.archive.replay.FrameHandler;
 import org.tallystick.archive.replay.FrameLines;
@@ -34,15 +33,14 @@ final class TradeComparison {
         private static final Trade NONE = new Trade(0, "none");
     }
 
-    private static final class Trades implements FrameHandler, AutoCloseable {
+    private static final class Trades implements AutoCloseable {
         private final TradeHash hash = new TradeHash();
-        private final EventFrame frame = new EventFrame();
         private final FrameLines lines = new FrameLines();
         private final ArrayDeque<Trade> ready = new ArrayDeque<>();
         private final LogReplay replay;
 
         private Trades(NodeSource node, long limit) {
-            replay = LogReplay.fromBeginning(node, limit, FrameHandler.NONE).tellingEvents(this);
+            replay = LogReplay.fromBeginning(node, limit, FrameHandler.NONE).tellingEvents(this::onEvent);
         }
 
         private Trade next() {
@@ -52,16 +50,12 @@ final class TradeComparison {
             return ready.isEmpty() ? Trade.NONE : ready.poll();
         }
 
-        @Override
-        public void onFrame(long begin, long end, DirectBuffer buffer, int offset, int length) {
-            frame.wrap(buffer, offset, length);
-            while (frame.next()) {
-                if (frame.templateId() == TradeDecoder.TEMPLATE_ID) {
-                    hash.add(frame);
-                    ready.add(new Trade(hash.hash, lines.event(frame)));
-                } else {
-                    lines.learn(frame);
-                }
+        private void onEvent(EventFrame frame) {
+            if (frame.templateId() == TradeDecoder.TEMPLATE_ID) {
+                hash.onEvent(frame);
+                ready.add(new Trade(hash.hash, lines.event(frame)));
+            } else {
+                lines.learn(frame);
             }
         }
 

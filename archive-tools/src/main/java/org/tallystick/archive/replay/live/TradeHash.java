@@ -1,34 +1,24 @@
 package org.tallystick.archive.replay.live;
 
 import java.nio.ByteOrder;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.archive.replay.EventFrame;
-import org.tallystick.archive.replay.FrameHandler;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.events.TradeDecoder;
 
 /** Hashes the terms of all trades in order, without times and the exchange's ids. */
-final class TradeHash implements FrameHandler {
+final class TradeHash {
     private static final int LENGTH = 5 * Long.BYTES + 2 * Integer.BYTES;
 
     long hash;
-    private final EventFrame frame = new EventFrame();
     private final TradeDecoder trade = new TradeDecoder();
     private final UnsafeBuffer terms = new UnsafeBuffer(new byte[LENGTH]);
     private long count;
 
-    @Override
-    public void onFrame(long begin, long end, DirectBuffer buffer, int offset, int length) {
-        frame.wrap(buffer, offset, length);
-        while (frame.next()) {
-            if (frame.templateId() == TradeDecoder.TEMPLATE_ID) {
-                add(frame);
-            }
+    void onEvent(EventFrame at) {
+        if (at.templateId() != TradeDecoder.TEMPLATE_ID) {
+            return;
         }
-    }
-
-    void add(EventFrame at) {
         trade.wrap(at.buffer(), at.block(), TradeDecoder.BLOCK_LENGTH, TradeDecoder.SCHEMA_VERSION);
         terms.putLong(0, trade.price(), ByteOrder.LITTLE_ENDIAN);
         terms.putLong(8, trade.quantity(), ByteOrder.LITTLE_ENDIAN);

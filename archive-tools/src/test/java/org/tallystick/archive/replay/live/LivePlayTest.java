@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.archive.query.CloseOutSearch;
+import org.tallystick.archive.replay.Plans;
 import org.tallystick.archive.replay.RecordedMarket;
 import org.tallystick.archive.replay.ReplayPlan;
 import org.tallystick.archive.scenario.ClearedDay;
@@ -127,7 +128,7 @@ class LivePlayTest {
         Path original = record(ClockMode.FLOW, 100);
         PlayResult all = play(original, Speed.MAX, null);
 
-        PlayResult half = play(original, ReplayPlan.all().toPosition(all.logPosition() / 2), Speed.MAX, null);
+        PlayResult half = play(original, Plans.toPosition(all.logPosition() / 2), Speed.MAX, null);
 
         assertTrue(half.isSame(), half::toString);
         assertTrue(half.commands() < all.commands());
