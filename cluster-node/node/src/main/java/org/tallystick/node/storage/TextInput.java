@@ -73,7 +73,7 @@ public final class TextInput extends InputStream {
         if (name == null || "US-ASCII".equals(name)) {
             return Charset.forName("windows-1252");
         }
-        if (!name.matches("UTF-.*|WINDOWS-1252|GB18030")) {
+        if (!name.matches("UTF-.*|WINDOWS-125[12]|GB18030|BIG5|SHIFT_JIS|EUC-KR")) {
             throw new CharConversionException(
                     "is not UTF-8, and its encoding is uncertain (perhaps " + name + ")" + REMEDY);
         }
