@@ -35,10 +35,11 @@ final class ExtendedColumnsTest {
             cl_ord_text      | "a, ""b"" c"        | "a, ""b"" c"
             """)
     void shouldShowAFieldAsItWasUnderstood(String column, String field, String understood) throws IOException {
-        List<String> rows = check(column + "\n5,NEW,ABC,1,B,,1.25,10," + field).firstRows();
+        List<List<String>> rows =
+                check(column + "\n5,NEW,ABC,1,B,,1.25,10," + field).firstRows();
 
-        assertTrue(rows.get(0).endsWith(",flags," + column), rows::toString);
-        assertEquals("5,NEW,ABC,,1,B,LIMIT,,1.25,,10,,," + understood, rows.get(1));
+        assertTrue(String.join(",", rows.get(0)).endsWith(",flags," + column), rows::toString);
+        assertEquals(TableLine.fields("5,NEW,ABC,,1,B,LIMIT,,1.25,,10,,," + understood, ','), rows.get(1));
     }
 
     @ParameterizedTest

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.tallystick.archive.internal.TextTable;
 import org.tallystick.codecs.schema.CsvText;
-import org.tallystick.flow.TableLine;
 import org.tallystick.flow.imports.FileCheck;
 import org.tallystick.flow.imports.FileCheck.Finding;
 import org.tallystick.flow.run.FlowRun;
@@ -104,8 +103,10 @@ public final class FlowCheckCommand extends TallyCommand {
     }
 
     /** The fields of a row that we wrote, as a reader understands them. */
-    private static List<String> texts(String row) {
-        return TableLine.fields(row, ',').stream().map(CsvText::unmarked).toList();
+    private static List<String> texts(List<String> row) {
+        return row.stream()
+                .map(field -> CsvText.unmarked(field).replaceAll("\\R", " "))
+                .toList();
     }
 
     private static String times(Finding finding) {

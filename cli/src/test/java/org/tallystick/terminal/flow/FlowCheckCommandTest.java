@@ -64,6 +64,14 @@ final class FlowCheckCommandTest {
     }
 
     @Test
+    void shouldShowANameWithALineBreak() throws IOException {
+        final Path file = Files.writeString(
+                folder.resolve("named.csv"),
+                "symbol,price_decimals,tick_size,qty_decimals,lot_size,name\nABC,2,0.01,0,1,\"Acme\nWorks\"\n");
+        assertHas(check(ExitCodes.DONE, file), "Acme Works");
+    }
+
+    @Test
     void shouldSayHowAFlowIsReadAndShowItsFirstRows() {
         assertHas(
                 check(ExitCodes.DONE, flow),

@@ -1,5 +1,7 @@
 package org.tallystick.flow.imports;
 
+import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.CsvRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,15 +63,14 @@ public final class FileCheck {
             String format,
             String form,
             List<String> ignored,
-            List<String> firstRows,
+            List<List<String>> firstRows,
             long rows,
             long beginNs,
             long endNs,
             List<String> problems,
             long problemCount,
             List<String> warnings,
-            long warningCount) {
-    }
+            long warningCount) {}
 
     private FileCheck(Path file, FlowProtection protection, int rulesVersion, FlowRun.Listener progress, Path scratch) {
         this.rulesVersion = rulesVersion;
@@ -210,7 +211,7 @@ public final class FileCheck {
                     null,
                     reader.form(),
                     reader.ignoredColumns(),
-                    firstLines(understood),
+                    firstRows(understood),
                     reader.rowsRead(),
                     beginNs,
                     reader.timeNs(),
@@ -247,7 +248,9 @@ public final class FileCheck {
         Path file = scratch.resolve("needed.csv");
         InstrumentsFile.write(file, instruments);
         problem("an instruments file for it may begin like this, with the true tick and lot sizes: "
-                + String.join(" / ", firstLines(file)));
+                + String.join(
+                        " / ",
+                        Files.readAllLines(file).stream().limit(1L + FIRST_ROWS).toList()));
         return instruments;
     }
 
@@ -293,7 +296,7 @@ public final class FileCheck {
                 null,
                 form,
                 instruments.ignoredColumns(),
-                firstLines(understood),
+                firstRows(understood),
                 instruments.count(),
                 0,
                 0,
@@ -331,7 +334,7 @@ public final class FileCheck {
                 recorded.format(),
                 recorded.form(),
                 unknown,
-                rows == 0 || recorded.importer() == null ? List.of() : firstLines(understood),
+                rows == 0 || recorded.importer() == null ? List.of() : firstRows(understood),
                 rows,
                 0,
                 0,
@@ -351,9 +354,12 @@ public final class FileCheck {
         problems.add(0, text);
     }
 
-    private static List<String> firstLines(Path csv) throws IOException {
-        try (Stream<String> lines = Files.lines(csv)) {
-            return lines.limit(1L + FIRST_ROWS).toList();
+    private static List<List<String>> firstRows(Path csv) throws IOException {
+        try (CsvReader<CsvRecord> rows = CsvReader.builder().ofCsvRecord(csv)) {
+            return rows.stream()
+                    .limit(1L + FIRST_ROWS)
+                    .map(CsvRecord::getFields)
+                    .toList();
         }
     }
 
