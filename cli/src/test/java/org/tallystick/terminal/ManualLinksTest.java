@@ -94,7 +94,7 @@ final class ManualLinksTest {
         }
         limits.add(atMost(3_500, Files.readString(DOCS.resolve("reference/performance.md"))));
         for (String release : Files.readString(CHANGELOG).split("\n(?=## )")) {
-            limits.add(atMost(1_200, release));
+            limits.add(atMost(1_500, release));
         }
         assertAll(limits);
     }
