@@ -1,7 +1,6 @@
 package org.tallystick.venue;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -157,15 +156,11 @@ public record OtherHosts(Venue venue) {
         }
     }
 
-    private boolean tryTurn(HostNote applied) {
+    private boolean tryTurn(HostNote applied) throws IOException {
         List<String> order = venue.file.hosts.all();
-        try {
-            boolean mustYield = restarting().stream().anyMatch(host -> order.indexOf(host) < order.indexOf(venue.host));
-            applied.restarting(!mustYield).write(venue);
-            return !mustYield && restarting().isEmpty();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        boolean mustYield = restarting().stream().anyMatch(host -> order.indexOf(host) < order.indexOf(venue.host));
+        applied.restarting(!mustYield).write(venue);
+        return !mustYield && restarting().isEmpty();
     }
 
     private List<String> restarting() {

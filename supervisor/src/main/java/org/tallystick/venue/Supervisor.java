@@ -1,7 +1,6 @@
 package org.tallystick.venue;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -158,9 +157,7 @@ public final class Supervisor {
         new KnownStores(venue.folder).create();
         nodes.prepare();
         venue.file.changesSince(before).forEach(report);
-        AtomicFile.ownerOnly(venue.folder.resolve(Venue.APPLIED))
-                .forced()
-                .write(venue.file.conf.text().getBytes(StandardCharsets.UTF_8));
+        AtomicFile.ownerOnly(venue.folder.resolve(Venue.APPLIED)).forced().write(venue.file.conf.text());
         boolean hasUnits = running().stream().anyMatch(PartProcess::isUnit);
         if (venue.isSpread()) {
             HostStart.cancel(venue.folder);

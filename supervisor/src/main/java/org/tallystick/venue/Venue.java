@@ -1,7 +1,6 @@
 package org.tallystick.venue;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,6 +29,7 @@ import org.tallystick.node.Member;
 import org.tallystick.node.NodeSettings;
 import org.tallystick.node.SettingsNote;
 import org.tallystick.node.local.LocalCluster;
+import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.status.RemoteCluster;
 
 /** A venue as one machine sees it: its parts, clusters and directories. */
@@ -247,19 +246,24 @@ public final class Venue {
     }
 
     /** What the cluster was last started with; nothing before its first start. */
-    Properties started(int shard) throws IOException {
-        Properties properties = new Properties();
-        if (cluster(shard).isPresent()) {
-            try (InputStream in = Files.newInputStream(folder(shard).resolve(CLUSTER_FILE))) {
-                properties.load(in);
-            }
-        }
-        return properties;
+    Map<String, String> started(int shard) throws IOException {
+        return SettingFiles.properties(folder(shard).resolve(CLUSTER_FILE));
+    }
+
+    /** What this machine sees of a node's process; empty if the node's cluster does not have it yet. */
+    Optional<NodeStatus> glanceAt(Part node) {
+        return cluster(node.shard())
+                .filter(cluster -> node.index() < cluster.nodes().size())
+                .map(cluster -> cluster.glanceAt(node.index()));
+    }
+
+    boolean isRunning(Part node) {
+        return glanceAt(node).filter(NodeStatus::isRunning).isPresent();
     }
 
     /** The JVM flags that an operator has given the nodes with {@code cluster start --jvm}. */
     public List<String> nodeFlags(int shard) throws IOException {
-        return Stream.of(started(shard).getProperty("jvmFlags", "").split(" "))
+        return Stream.of(started(shard).getOrDefault("jvmFlags", "").split(" "))
                 .filter(flag -> !flag.isEmpty() && !flag.startsWith(Part.FLAG))
                 .toList();
     }

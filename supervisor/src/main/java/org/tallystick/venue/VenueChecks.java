@@ -96,7 +96,6 @@ public final class VenueChecks {
                 "the venue was first started without shards, and cannot get any");
         for (int shard = 0; shard < file.shards; shard++) {
             ClusterResize.unfinished(venue.folder(shard)).ifPresent(why -> conf.require(false, VenueFile.NODES, why));
-            Properties started = venue.started(shard);
             int number = shard;
             venue.cluster(shard).ifPresent(cluster -> checkMove(cluster, venue.members(number)));
             int nodes = venue.members(shard).size();
@@ -107,7 +106,7 @@ public final class VenueChecks {
                             + ". Changing that interrupts trading, so it is a step of its own: run 'tally cluster resize --nodes "
                             + file.nodes + " --dir " + Phrases.quoted(venue.folder.toString())
                             + "', and then 'tally venue up'");
-            String durability = started.getProperty(VenueFile.DURABILITY, file.durability);
+            String durability = venue.started(shard).getOrDefault(VenueFile.DURABILITY, file.durability);
             conf.require(
                     file.durability.equals(durability),
                     VenueFile.DURABILITY,
@@ -273,11 +272,7 @@ public final class VenueChecks {
         Set<Integer> own = new HashSet<>();
         running.forEach(process -> own.addAll(process.ports()));
         for (Part part : venue.parts) {
-            if (part.isNode()
-                    && venue.cluster(part.shard())
-                            .filter(cluster -> part.index() < cluster.nodes().size()
-                                    && cluster.glanceAt(part.index()).isRunning())
-                            .isPresent()) {
+            if (part.isNode() && venue.isRunning(part)) {
                 continue;
             }
             for (InetSocketAddress socket : part.sockets()) {

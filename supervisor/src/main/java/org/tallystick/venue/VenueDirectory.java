@@ -1,18 +1,18 @@
 package org.tallystick.venue;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.function.Consumer;
+import org.tallystick.base.FileLocks;
 import org.tallystick.base.Phrases;
 import org.tallystick.base.SourceAddress;
 import org.tallystick.codecs.types.SiteState;
+import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.Waiting;
 
 /**
@@ -84,32 +84,17 @@ public record VenueDirectory(Path named, Path option) {
     }
 
     /** Does a job while no other command changes the venue. */
-    public <T> T locked(Consumer<String> warn, Job<T> job) throws IOException {
+    public <T> T locked(Consumer<String> warn, LocalCluster.Job<T> job) throws IOException {
         checkOwner();
         try (FileChannel channel =
                 FileChannel.open(folder().resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            if (!tryLock(channel)) {
+            if (!FileLocks.tryLock(channel)) {
                 warn.accept("waiting for another command that is changing this venue");
-                if (!Waiting.until(LOCK_TIMEOUT, () -> tryLock(channel))) {
+                if (!Waiting.until(LOCK_TIMEOUT, () -> FileLocks.tryLock(channel))) {
                     throw new IllegalStateException("timed out: another process holds " + folder().resolve(LOCK));
                 }
             }
             return job.run();
         }
-    }
-
-    private static boolean tryLock(FileChannel channel) {
-        try {
-            return channel.tryLock() != null;
-        } catch (OverlappingFileLockException e) {
-            return false;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    @FunctionalInterface
-    public interface Job<T> {
-        T run() throws IOException;
     }
 }

@@ -1,7 +1,6 @@
 package org.tallystick.venue;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Properties;
 import java.util.function.Consumer;
 import org.tallystick.base.AtomicFile;
 import org.tallystick.codecs.types.SiteState;
@@ -68,8 +66,7 @@ record VenueNodes(Venue venue, Duration timeout, Consumer<String> say) {
                     .write((backup.startsWith(venue.folder)
                                     ? venue.folder(shard).relativize(backup)
                                     : backup)
-                            .toString()
-                            .getBytes(StandardCharsets.UTF_8));
+                            .toString());
         }
     }
 
@@ -94,7 +91,7 @@ record VenueNodes(Venue venue, Duration timeout, Consumer<String> say) {
                 .heap(file.heap(PartKind.NODE));
         venue.parts(PartKind.NODE).stream().limit(1).forEach(node -> config.jvmFlag(PartProcess.flag(venue, node)));
         venue.nodeFlags(shard).forEach(config::jvmFlag);
-        Properties started = venue.started(shard);
+        Map<String, String> started = venue.started(shard);
         for (NodeSettings.Key key : NodeSettings.Key.values()) {
             if (started.containsKey("set." + key.text) && !venue.nodeSettings().containsKey(key.text)) {
                 say.accept("reset node." + key.text + ", which " + VenueFolder.FILE + " does not have");
@@ -154,10 +151,7 @@ record VenueNodes(Venue venue, Duration timeout, Consumer<String> say) {
     /** The running nodes that have old settings, or that the user has named. */
     List<Part> due(List<Part> named, List<PartProcess> running) {
         return venue.parts(PartKind.NODE).stream()
-                .filter(node -> venue.cluster(node.shard())
-                        .filter(cluster -> node.index() < cluster.nodes().size()
-                                && cluster.glanceAt(node.index()).isRunning())
-                        .isPresent())
+                .filter(venue::isRunning)
                 .filter(node -> named.contains(node) || !isCurrent(node, running))
                 .toList();
     }

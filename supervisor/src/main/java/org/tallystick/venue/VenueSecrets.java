@@ -2,7 +2,6 @@ package org.tallystick.venue;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -170,9 +169,7 @@ public record VenueSecrets(Venue venue) {
         if (!venue.secrets().containsKey(TLS_PASSWORD)) {
             String before =
                     Files.exists(passwords) ? Files.readString(passwords).stripTrailing() + "\n" : "";
-            AtomicFile.ownerOnly(passwords)
-                    .forced()
-                    .write((before + TLS_PASSWORD + "=" + randomText()).getBytes(StandardCharsets.UTF_8));
+            AtomicFile.ownerOnly(passwords).forced().write(before + TLS_PASSWORD + "=" + randomText());
             created.add(passwords);
         }
         String password = venue.secrets().get(TLS_PASSWORD);
@@ -193,7 +190,7 @@ public record VenueSecrets(Venue venue) {
     private static void add(Path file, String content, List<Path> created) throws IOException {
         if (Files.notExists(file)) {
             Files.createDirectories(file.getParent());
-            AtomicFile.ownerOnly(file).forced().write(content.getBytes(StandardCharsets.US_ASCII));
+            AtomicFile.ownerOnly(file).forced().write(content);
             created.add(file);
         }
     }

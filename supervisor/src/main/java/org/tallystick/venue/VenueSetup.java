@@ -2,7 +2,6 @@ package org.tallystick.venue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -144,7 +143,7 @@ final class VenueSetup {
         if (!Files.exists(file) || !TallyCommands.where(known, STATE, "revoked").isEmpty()) {
             AtomicFile.ownerOnly(file)
                     .forced()
-                    .write(ClientKey.generate(key.participant()).pem().getBytes(StandardCharsets.US_ASCII));
+                    .write(ClientKey.generate(key.participant()).pem());
             known = List.of();
         }
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
@@ -199,9 +198,7 @@ final class VenueSetup {
                 } else if (!venue.isSpread()) {
                     say.accept(symbol + " exists already");
                 }
-                AtomicFile.ownerOnly(file)
-                        .forced()
-                        .write(String.join("\n", listed).getBytes(StandardCharsets.US_ASCII));
+                AtomicFile.ownerOnly(file).forced().write(String.join("\n", listed));
             }
         }
     }

@@ -227,7 +227,7 @@ public final class VenueWatch {
     /** For a part that cannot report it. A full disk may be why, and then its log does not say so. */
     private DiskSpace disk(Part part) {
         Path folder = switch (part.kind()) {
-            case NODE -> venue.folder(part.shard()).resolve("node-" + part.index());
+            case NODE -> venue.nodeFolder(part);
             case BACKUP -> venue.backup(part.shard());
             case SEAL -> venue.seal(part.shard());
             case EXPORT -> RowStore.fileOf(venue.file.export).orElse(venue.folder);
@@ -272,9 +272,7 @@ public final class VenueWatch {
         return venue.parts.contains(part)
                         && asked.filter(node -> node.state() != NodeStatus.State.UNREACHABLE)
                                 .isEmpty()
-                ? venue.cluster(part.shard())
-                        .filter(cluster -> part.index() < cluster.nodes().size())
-                        .map(cluster -> cluster.glanceAt(part.index()))
+                ? venue.glanceAt(part)
                 : asked;
     }
 

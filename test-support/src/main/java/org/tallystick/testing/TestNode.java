@@ -70,7 +70,7 @@ public final class TestNode implements AutoCloseable, ConnectionListener, Sessio
     }
 
     public static TestNode start(Path folder) {
-        return start(folder, StorageConfig.defaults());
+        return start(folder, StorageConfig.alone(StorageConfig.NO_LOSS, 2));
     }
 
     public static NodeConfig config(Path folder) {

@@ -14,11 +14,11 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.base.InheritedCollector;
 import org.tallystick.codecs.EventStreamFormat;
-import org.tallystick.node.storage.CurrentFrame;
+import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.StorageException;
 
 /** A process with other classes in front of this one's: {@link EngineMain} there runs a log, and its frames are read here. */
-final class EngineProcess extends CurrentFrame {
+final class EngineProcess extends Frames {
     private static final long PATIENCE_S = 10;
     private static final int MAX_ERROR_LINES = 3;
 

@@ -4,7 +4,6 @@ import java.util.List;
 import org.tallystick.archive.source.EventReader;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.codecs.HighWaterMark;
-import org.tallystick.node.storage.CurrentFrame;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.Recording;
@@ -128,7 +127,7 @@ public final class JoinedSource implements NodeSource {
         node.close();
     }
 
-    private final class JoinedFrames extends CurrentFrame {
+    private final class JoinedFrames extends Frames {
         private final long limit;
         private Frames part;
         private boolean isAtNode;

@@ -13,14 +13,14 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
-import org.tallystick.node.storage.CurrentFrame;
+import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.Recording;
 
 /**
  * Frames of a recording that a running node's archive replays. The archive checks their checksums, and ends the replay where it
  * finds damage, which is an exception.
  */
-final class ReplayFrames extends CurrentFrame {
+final class ReplayFrames extends Frames {
     private static final int STREAM_ID = 7133;
     private static final int ALIGNMENT = 32;
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(10);

@@ -49,7 +49,7 @@ final class GrowingNode implements NodeSource {
 
     static void record(Path folder, int orders, int snapshots) {
         int each = orders / (snapshots + 1);
-        try (TestNode node = TestNode.start(folder, StorageConfig.defaults().snapshotsToKeep(0))) {
+        try (TestNode node = TestNode.start(folder, StorageConfig.alone(StorageConfig.NO_LOSS, 0))) {
             node.open().bid(1, each);
             for (long i = 1; i <= snapshots; i++) {
                 node.snapshot().bid(i * each + 1, each);

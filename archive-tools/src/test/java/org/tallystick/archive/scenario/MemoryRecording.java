@@ -108,17 +108,16 @@ final class MemoryRecording {
         return new MemoryFrames(from, limit);
     }
 
-    private final class MemoryFrames implements Frames {
+    private final class MemoryFrames extends Frames {
         private final long limit;
-        private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
         private int next;
-        private long position;
-        private long readTo;
 
         MemoryFrames(long from, long limit) {
             this.limit = limit;
-            this.position = from;
-            this.readTo = from;
+            position = from;
+            end = from;
+            buffer = new UnsafeBuffer(0, 0);
+            flags = UNFRAGMENTED;
             while (next < messages.size() && messages.get(next).begin() < from) {
                 next++;
             }
@@ -131,44 +130,10 @@ final class MemoryRecording {
             }
             Message message = messages.get(next++);
             buffer.wrap(message.bytes());
+            dataLength = buffer.capacity();
             position = message.begin();
-            readTo = message.end();
+            end = message.end();
             return true;
-        }
-
-        @Override
-        public long position() {
-            return position;
-        }
-
-        @Override
-        public long end() {
-            return readTo;
-        }
-
-        @Override
-        public String damage() {
-            return null;
-        }
-
-        @Override
-        public DirectBuffer buffer() {
-            return buffer;
-        }
-
-        @Override
-        public int dataOffset() {
-            return 0;
-        }
-
-        @Override
-        public int dataLength() {
-            return buffer.capacity();
-        }
-
-        @Override
-        public byte flags() {
-            return UNFRAGMENTED;
         }
 
         @Override

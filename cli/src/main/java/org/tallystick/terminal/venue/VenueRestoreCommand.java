@@ -313,7 +313,7 @@ final class VenueRestoreCommand extends VenueJob {
             Attachments.addMissing(venue.folder(shard), Map.of(Venue.BEGUN, new byte[0]));
         }
         if (Files.notExists(file) || !values.isEmpty() || venue.isSpread()) {
-            AtomicFile.ownerOnly(file).forced().write(venue.file.conf.text().getBytes(StandardCharsets.UTF_8));
+            AtomicFile.ownerOnly(file).forced().write(venue.file.conf.text());
         }
     }
 

@@ -1,7 +1,6 @@
 package org.tallystick.terminal.venue;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -93,7 +92,7 @@ final class VenueSecretsCommand extends VenueJob {
         if (!trusting.text().equals(conf.text())) {
             AtomicFile.ownerOnly(venue.folder.resolve(VenueFolder.FILE))
                     .forced()
-                    .write(trusting.text().getBytes(StandardCharsets.UTF_8));
+                    .write(trusting.text());
             report("added the operator's public key to " + VenueFolder.FILE);
         }
         new VenueKeys(venue).collect();

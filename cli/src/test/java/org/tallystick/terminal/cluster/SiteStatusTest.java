@@ -65,14 +65,19 @@ class SiteStatusTest {
 
     private static NodeStatus node(int id, String sites) {
         if (sites.equals("?")) {
-            return node(id, NodeStatus.NONE, NodeStatus.State.UNREACHABLE, NodeStatus.Role.NONE);
+            return node(id, NodeStatus.NONE, NodeStatus.State.UNREACHABLE, NodeStatus.Role.NONE, NodeStatus.Site.NONE);
         }
         String[] names = sites.split("/", -1);
-        return node(id, 1, NodeStatus.State.UP, id == 0 ? NodeStatus.Role.LEADER : NodeStatus.Role.FOLLOWER)
-                .at(new NodeStatus.Site(names[0], names[1], "it waits"));
+        return node(
+                id,
+                1,
+                NodeStatus.State.UP,
+                id == 0 ? NodeStatus.Role.LEADER : NodeStatus.Role.FOLLOWER,
+                new NodeStatus.Site(names[0], names[1], "it waits"));
     }
 
-    private static NodeStatus node(int id, long pid, NodeStatus.State state, NodeStatus.Role role) {
+    private static NodeStatus node(
+            int id, long pid, NodeStatus.State state, NodeStatus.Role role, NodeStatus.Site site) {
         return new NodeStatus(
                 id,
                 pid,
@@ -90,6 +95,6 @@ class SiteStatusTest {
                 null,
                 NodeStatus.Clocks.NONE,
                 null,
-                NodeStatus.Site.NONE);
+                site);
     }
 }

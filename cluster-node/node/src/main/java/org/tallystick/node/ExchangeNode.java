@@ -20,7 +20,6 @@ import org.tallystick.base.JvmFlags;
 import org.tallystick.base.OwnerOnly;
 import org.tallystick.node.access.Gate;
 import org.tallystick.node.consensus.ClockRule;
-import org.tallystick.node.consensus.Placement;
 import org.tallystick.node.consensus.SteadyClock;
 import org.tallystick.node.counters.NodeTimes;
 import org.tallystick.node.driver.BatchInterval;
@@ -114,12 +113,15 @@ public final class ExchangeNode implements Agent {
             MetricsServer page,
             InetAddress own,
             boolean isCopied,
-            ClockRule clockRule) {
+            NodeSettings settings) {
         ExchangeNode node = new ExchangeNode(config, config.storage(), service, log, true);
         node.metrics = page;
         node.ownAddress = own;
         node.isCopied = isCopied;
-        node.clockRule = clockRule;
+        node.clockRule = settings.clockRule();
+        node.scrubRate = settings.scrubRate();
+        node.maxBatchInterval = settings.maxBatchInterval();
+        node.parts.placement = settings.placement();
         return node;
     }
 
@@ -203,11 +205,11 @@ public final class ExchangeNode implements Agent {
             sharedMemory = SharedMemory.take(aeronFolder);
             new RunningFile(ProcessHandle.current().pid(), config.memberId(), Path.of(aeronFolder))
                     .write(config.folder());
-            storage = NodeStorage.open(folder, config, storageConfig, failStop, log::warn);
+            storage = new NodeStorage(folder, config, storageConfig, failStop, log::warn);
             if (!isScratch) {
                 membership.note();
             }
-            clock = new ClockWatch(config, clockRule, new SteadyClock(), storage.logTimeAtStart(), log, this::onClock);
+            clock = new ClockWatch(config, clockRule, new SteadyClock(), storage.atStart.logTime(), log, this::onClock);
             if (!step.getAsBoolean()) {
                 onClose();
                 return false;
@@ -249,32 +251,17 @@ public final class ExchangeNode implements Agent {
         launchMetrics();
     }
 
-    /** Bytes per second; before the start. */
-    void scrubRate(long rate) {
-        scrubRate = rate;
-    }
-
     /** Makes the node stop with this reason, unless it is null, rather than begin a new cluster. Before the start. */
     void forbidNewCluster(String reason) {
         loss = reason;
-    }
-
-    /** Before the start. */
-    void maxBatchInterval(Duration longest) {
-        maxBatchInterval = longest;
     }
 
     Duration maxBatchInterval() {
         return maxBatchInterval;
     }
 
-    /** Before the start. */
-    void placement(Placement sites) {
-        parts.placement = sites;
-    }
-
     boolean hadLogAtStart() {
-        return storage.logEndAtStart() > 0;
+        return storage.atStart.logEnd() > 0;
     }
 
     /** For a client on this node's thread and media driver. The caller closes its Aeron client. */

@@ -161,16 +161,14 @@ public record NodeConfig(
 
     /** What follows from it for the node's data: its peers are the other members. */
     StorageConfig storage() {
-        StorageConfig config =
-                StorageConfig.defaults().snapshotsToKeep(snapshots().kept()).acceptLoss(acceptLoss());
         if (isSharedMemoryAlone()) {
-            return config;
+            return StorageConfig.alone(acceptLoss, snapshots.kept());
         }
         List<String> peers = members().stream()
                 .filter(member -> member != self())
                 .map(member -> "aeron:udp?endpoint=" + member.archive())
                 .toList();
-        return config.eventPeers(peers, self().anyPort());
+        return new StorageConfig(peers, self().anyPort(), StorageConfig.PEER_TIMEOUT, acceptLoss, snapshots.kept());
     }
 
     public static final class Builder {

@@ -20,9 +20,7 @@ import org.agrona.concurrent.status.CountersReader;
 import org.tallystick.base.Pulse;
 import org.tallystick.node.access.AccessConfig;
 import org.tallystick.node.access.Gate;
-import org.tallystick.node.consensus.ClockRule;
 import org.tallystick.node.consensus.NodeDivergedException;
-import org.tallystick.node.consensus.Placement;
 import org.tallystick.node.consensus.SitePreference;
 import org.tallystick.node.counters.CounterValues;
 import org.tallystick.node.counters.NodeCounter;
@@ -49,7 +47,7 @@ public final class NodeMain {
     private static final long REFUSAL_LINGER_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long CONSENT_POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final ClockRule clockRule;
+    private final NodeSettings settings;
     private final NodeConfig config;
     private final ServiceFactory service;
 
@@ -67,19 +65,11 @@ public final class NodeMain {
     /** Zero once the process is warm. */
     private Duration warmUp;
 
-    private final boolean isPrivateNetwork;
-    private final long scrubRate;
-    private final Duration maxBatchInterval;
-    private final Placement placement;
     private final EarlierRun earlier;
     private boolean isRunNoted;
 
     private NodeMain(Path file, ServiceFactory service, RecordCopier copier, boolean admitsNames, PrintStream out) {
-        NodeSettings settings = NodeSettings.from(file, System.getenv(), System.getProperties());
-        isPrivateNetwork = settings.isPrivateNetwork();
-        scrubRate = settings.scrubRate();
-        maxBatchInterval = settings.maxBatchInterval();
-        placement = settings.placement();
+        settings = NodeSettings.from(file, System.getenv(), System.getProperties());
         config = settings.config(admitsNames);
         if (file != null) {
             PropertyFile.warnings(file, key -> true, List.of())
@@ -87,7 +77,6 @@ public final class NodeMain {
         }
         earlier = new EarlierRun(file, config.folder());
         note = new SettingsNote(settings, config);
-        clockRule = settings.clockRule();
         warmUp = service == null ? settings.warmUp() : Duration.ZERO;
         this.copier = copier;
         this.service = service;
@@ -174,7 +163,7 @@ public final class NodeMain {
         }
         ExchangeNode node;
         try (StartWait wait = new StartWait(config, log, () -> isStopping)) {
-            OwnName name = new OwnName(config, isPrivateNetwork);
+            OwnName name = new OwnName(config, settings.isPrivateNetwork());
             if (!name.await(wait)
                     || !awaitRestoredMembers(wait, name.address())
                     || !awaitMembers(wait, name.address())
@@ -183,7 +172,7 @@ public final class NodeMain {
                 return ExitCode.STOPPED;
             }
             node = ExchangeNode.startedAnew(
-                    config, service, log, wait.takeMetrics(), name.address(), copier != null, clockRule);
+                    config, service, log, wait.takeMetrics(), name.address(), copier != null, settings);
             node.forbidNewCluster(loss);
         } catch (IllegalStateException e) {
             log.error("refuses to start: " + e.getMessage(), null);
@@ -283,13 +272,10 @@ public final class NodeMain {
                 + config.threading().name().toLowerCase(Locale.ROOT)
                 + (config.isSharedMemoryAlone() ? ", alone" : ", members " + config.members())
                 + "; " + AccessConfig.describe(config.access().areKeysRequired(config.self())));
-        node.scrubRate(scrubRate);
-        node.placement(placement);
-        node.maxBatchInterval(maxBatchInterval);
         try {
             if (!node.startAfter(() -> {
                 note.write(node.gate());
-                SiteNote.write(config.folder(), placement);
+                SiteNote.write(config.folder(), settings.placement());
                 return awaitConsent(node) && warmUp(node) && awaitConsent(node);
             })) {
                 log.info("shut down gracefully");

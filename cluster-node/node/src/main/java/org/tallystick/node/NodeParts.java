@@ -248,7 +248,7 @@ final class NodeParts {
         Consumer<Agent> hooks = conductor -> {
             timeSyncs(new RecordingInternals(conductor));
             if (storage.isSynced && otherService == null) {
-                UnforcedEvents.install(conductor, storage.reliedEventPosition());
+                UnforcedEvents.install(conductor, storage.reliedEventPosition);
             }
         };
         Archive.Context context = contexts.archive(archiveAeron, failStop.tolerant(ARCHIVE));

@@ -20,7 +20,6 @@ import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.EventForcer;
 import org.tallystick.node.storage.HighWaterMarkFile;
 import org.tallystick.node.storage.LogEntries;
-import org.tallystick.node.storage.LogTime;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.ReseedNote;
 import org.tallystick.node.storage.StorageConfig;
@@ -57,19 +56,19 @@ public final class NodeStorage implements AutoCloseable {
     /** What the catalog said last of the log's recording; null while there is none. */
     private Recording log;
 
-    private long snapshotOrders;
-    private long logEndAtStart;
-    private LogTime logTimeAtStart;
-    private long reliedEventPosition;
-    private List<LogEntries.Snapshot> unfinished;
+    /** What the check before the start has found. */
+    public final DataCheck atStart;
 
-    private NodeStorage(
-            DataFolder folder,
-            NodeConfig node,
-            StorageConfig config,
-            HighWaterMarkFile file,
-            FailStop failStop,
-            Consumer<String> say) {
+    /** How far the snapshot or the high-water mark relied on the event recording at the start. */
+    final long reliedEventPosition;
+
+    /** Checks a folder, repairs what may be repaired, and opens it; throws where the node must not start on it. */
+    public NodeStorage(
+            DataFolder folder, NodeConfig node, StorageConfig config, FailStop failStop, Consumer<String> say) {
+        HighWaterMarkFile file = HighWaterMarkFile.read(folder.path(), node.durability() == Durability.DISK);
+        this.atStart = new DataCheck(folder, node.memberId(), config, file);
+        atStart.run().forEach(say);
+        this.reliedEventPosition = atStart.reliedEventPosition();
         this.folder = folder;
         this.config = config;
         this.say = say;
@@ -86,39 +85,6 @@ public final class NodeStorage implements AutoCloseable {
                 .toList();
         this.recorder =
                 new HighWaterMarkRecorder(file, ReseedNote.read(folder.path()), folder.cluster(), memberId, failStop);
-    }
-
-    /** Checks a folder, repairs what may be repaired, and opens it; throws where the node must not start on it. */
-    public static NodeStorage open(
-            DataFolder folder, NodeConfig node, StorageConfig config, FailStop failStop, Consumer<String> say) {
-        HighWaterMarkFile file = HighWaterMarkFile.read(folder.path(), node.durability() == Durability.DISK);
-        DataCheck check = new DataCheck(folder, node.memberId(), config, file);
-        check.run().forEach(say);
-        NodeStorage storage = new NodeStorage(folder, node, config, file, failStop, say);
-        storage.logEndAtStart = check.logEnd();
-        storage.logTimeAtStart = check.logTime();
-        storage.reliedEventPosition = check.reliedEventPosition();
-        storage.snapshotOrders = check.snapshotOrders();
-        storage.unfinished = check.unfinishedSnapshots();
-        return storage;
-    }
-
-    /** Live orders in the snapshot that the node starts from. */
-    public long snapshotOrders() {
-        return snapshotOrders;
-    }
-
-    /** Snapshots over which the last run ended. */
-    public List<LogEntries.Snapshot> unfinishedSnapshots() {
-        return unfinished;
-    }
-
-    LogTime logTimeAtStart() {
-        return logTimeAtStart;
-    }
-
-    long logEndAtStart() {
-        return logEndAtStart;
     }
 
     public Path archiveFolder() {
@@ -150,16 +116,11 @@ public final class NodeStorage implements AutoCloseable {
 
     /** Whether the folder was emptied and does not hold again what it had: the node must not be elected. */
     boolean isCatchingUp() {
-        return recorder.isCatchingUp();
+        return recorder.isCatchingUp;
     }
 
     public void say(String text) {
         say.accept(text);
-    }
-
-    /** How far the snapshot or the high-water mark relied on the event recording at the start. */
-    long reliedEventPosition() {
-        return reliedEventPosition;
     }
 
     /** The archive has begun to record the event stream. What a killed node left in the page cache is forced too. */
@@ -247,11 +208,6 @@ public final class NodeStorage implements AutoCloseable {
             thread = new Thread(this::run, "exchange-mark-" + memberId);
             thread.setDaemon(true);
             thread.start();
-        }
-
-        /** Whether the folder was emptied and does not hold again what it had. */
-        boolean isCatchingUp() {
-            return isCatchingUp;
         }
 
         /** Hands over a mark to be written; its candidate term is filled in here. */

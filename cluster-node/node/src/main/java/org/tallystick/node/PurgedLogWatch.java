@@ -33,7 +33,7 @@ final class PurgedLogWatch implements AutoCloseable {
         this.node = node;
         this.storage = storage;
         this.failStop = failStop;
-        this.logEnd = storage.logEndAtStart();
+        this.logEnd = storage.atStart.logEnd();
         thread.setDaemon(true);
     }
 

@@ -1,13 +1,11 @@
 package org.tallystick.node;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import org.tallystick.node.driver.SharedMemory;
 
 /** What a running node says of itself in its data folder: a file that goes when it stops, but not when it is killed. */
@@ -20,13 +18,12 @@ public record RunningFile(long pid, int memberId, Path aeronFolder) {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        Properties properties = new Properties();
-        try (InputStream in = Files.newInputStream(file)) {
-            properties.load(in);
+        try {
+            Map<String, String> properties = SettingsNote.parse(Files.readAllBytes(file));
             return Optional.of(new RunningFile(
-                    Long.parseLong(properties.getProperty("pid")),
-                    Integer.parseInt(properties.getProperty("member")),
-                    Path.of(properties.getProperty("aeron"))));
+                    Long.parseLong(properties.get("pid")),
+                    Integer.parseInt(properties.get("member")),
+                    Path.of(properties.get("aeron"))));
         } catch (IOException | RuntimeException e) {
             // Being written, or by another release: as good as none.
             return Optional.empty();
@@ -52,12 +49,10 @@ public record RunningFile(long pid, int memberId, Path aeronFolder) {
     }
 
     void write(Path folder) {
-        Properties properties = new Properties();
-        properties.setProperty("pid", Long.toString(pid));
-        properties.setProperty("member", Integer.toString(memberId));
-        properties.setProperty("aeron", aeronFolder.toString());
-        try (OutputStream out = Files.newOutputStream(folder.resolve(NAME))) {
-            properties.store(out, null);
+        Map<String, String> properties = Map.of(
+                "pid", Long.toString(pid), "member", Integer.toString(memberId), "aeron", aeronFolder.toString());
+        try {
+            Files.write(folder.resolve(NAME), SettingsNote.bytes(properties));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + folder.resolve(NAME) + ": " + e.getMessage(), e);
         }

@@ -26,9 +26,6 @@ import org.tallystick.node.storage.DataFolder;
 import org.tallystick.node.storage.HighWaterMarkFile;
 import org.tallystick.node.storage.LogEntries;
 import org.tallystick.node.storage.LostLog;
-import org.tallystick.node.storage.MarkVerdict;
-import org.tallystick.node.storage.MarkVerdict.Events;
-import org.tallystick.node.storage.MarkVerdict.Log;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.StorageConfig;
 import org.tallystick.node.storage.StorageException;
@@ -42,7 +39,7 @@ import org.tallystick.testing.TestNode;
 @Timeout(120)
 @Tag("slow")
 class DataCheckTest {
-    private static final StorageConfig DEFAULTS = StorageConfig.defaults();
+    private static final StorageConfig DEFAULTS = StorageConfig.alone(StorageConfig.NO_LOSS, 2);
     private static final int BEFORE_SNAPSHOT = 1_000;
 
     @TempDir
@@ -200,8 +197,8 @@ class DataCheckTest {
         long shorter = StoredRecording.frameBefore(log, logEnd - 50_000);
         StoredRecording.cut(log, shorter);
 
-        assertTrue(refusal(DEFAULTS.acceptLoss(shorter + 32)).contains("which is a different one"));
-        List<String> notes = check(DEFAULTS.acceptLoss(shorter), Log.LOSS_ACCEPTED, Events.FINE);
+        assertTrue(refusal(StorageConfig.alone(shorter + 32, 2)).contains("which is a different one"));
+        List<String> notes = check(StorageConfig.alone(shorter, 2), Log.LOSS_ACCEPTED, Events.FINE);
 
         assertTrue(notes.get(0).contains("the log ends at " + shorter), notes::toString);
         assertEquals(shorter, copy.mark().logPosition());
@@ -216,14 +213,14 @@ class DataCheckTest {
         long shorter = StoredRecording.frameBefore(log, 100_000);
         StoredRecording.cut(log, shorter);
 
-        check(DEFAULTS.acceptLoss(shorter), Log.LOSS_ACCEPTED, Events.FINE);
+        check(StorageConfig.alone(shorter, 2), Log.LOSS_ACCEPTED, Events.FINE);
 
         startAndTrade();
     }
 
     @Test
     void shouldSayThatAnAcceptanceIsNotNeeded() {
-        List<String> notes = check(DEFAULTS.acceptLoss(4096), Log.FINE, Events.FINE);
+        List<String> notes = check(StorageConfig.alone(4096, 2), Log.FINE, Events.FINE);
 
         assertTrue(notes.get(0).contains("acceptLoss=4096 is not needed"), notes::toString);
     }
@@ -369,11 +366,25 @@ class DataCheckTest {
         }
     }
 
+    private enum Log {
+        FINE,
+        TORN_TAIL,
+        LOSS_ACCEPTED
+    }
+
+    private enum Events {
+        FINE,
+        REGENERATE
+    }
+
     private List<String> check(StorageConfig config, Log log, Events events) {
         try (DataFolder taken = DataFolder.take(copy.path)) {
             DataCheck check = new DataCheck(taken, 0, config, HighWaterMarkFile.read(copy.path, false));
             List<String> notes = check.run();
-            assertEquals(new MarkVerdict(log, events), check.verdict());
+            String all = notes.toString();
+            assertEquals(log == Log.TORN_TAIL, all.contains("the log's recording ends at"), all);
+            assertEquals(log == Log.LOSS_ACCEPTED, all.contains("accepted by the operator"), all);
+            assertEquals(events == Events.REGENERATE, all.contains("is regenerated from the log"), all);
             return notes;
         }
     }

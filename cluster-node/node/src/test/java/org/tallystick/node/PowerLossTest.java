@@ -137,7 +137,7 @@ class PowerLossTest {
         NodeConfig config = config(copy);
         FailStop failStop = new FailStop((part, warning) -> {}, cause -> "");
         try (DataFolder data = DataFolder.take(copy.path);
-                NodeStorage storage = NodeStorage.open(data, config, config.storage(), failStop, note -> {})) {
+                NodeStorage storage = new NodeStorage(data, config, config.storage(), failStop, note -> {})) {
             storage.onEventRecording(copy.events());
             assertFalse(storage.areEventsForced(SEGMENT_LENGTH / 2));
             storage.forceEventsInTurn(SEGMENT_LENGTH / 2);
@@ -193,7 +193,12 @@ class PowerLossTest {
 
     private static List<String> check(StoredNode node) {
         try (DataFolder data = DataFolder.take(node.path)) {
-            return new DataCheck(data, 0, StorageConfig.defaults(), HighWaterMarkFile.read(node.path, true)).run();
+            return new DataCheck(
+                            data,
+                            0,
+                            StorageConfig.alone(StorageConfig.NO_LOSS, 2),
+                            HighWaterMarkFile.read(node.path, true))
+                    .run();
         }
     }
 

@@ -105,7 +105,8 @@ class ReseedTest {
 
     private static DataCheck check(StoredNode copy) {
         try (DataFolder taken = DataFolder.take(copy.path)) {
-            return new DataCheck(taken, 0, StorageConfig.defaults(), HighWaterMarkFile.read(copy.path, false));
+            return new DataCheck(
+                    taken, 0, StorageConfig.alone(StorageConfig.NO_LOSS, 2), HighWaterMarkFile.read(copy.path, false));
         }
     }
 }

@@ -5,7 +5,6 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.tallystick.node.storage.CurrentFrame;
 import org.tallystick.node.storage.Frames;
 
 /**
@@ -57,7 +56,7 @@ final class Log {
     }
 
     Frames framesFrom(long from) {
-        return new CurrentFrame() {
+        return new Frames() {
             {
                 end = from;
             }

@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.EventStreamFormat;
-import org.tallystick.node.storage.CurrentFrame;
 import org.tallystick.node.storage.Frames;
 import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.RecordingBytes;
@@ -94,7 +93,7 @@ final class Tape {
         return new Reading(from, limit);
     }
 
-    private final class Reading extends CurrentFrame {
+    private final class Reading extends Frames {
         private final long limit;
         private int next;
 

@@ -176,18 +176,15 @@ record ClusterWatch(
                                 || clock.filter(ClockNotes.Warning::needsConsent)
                                         .isPresent());
         return reader.status(
-                        handle.map(ProcessHandle::pid).orElse(NodeStatus.NONE),
-                        state,
-                        diskBytes,
-                        process.uptime(),
-                        state == NodeStatus.State.WAITING && isEmpty
-                                ? "started empty; its log says what it waits for"
-                                : null,
-                        StatusReader.warmingUp(aeronFolder),
-                        ScrubNote.read(nodes.get(id).folder()).warning(),
-                        diskShortage,
-                        clock.map(ClockNotes.Warning::text).orElse(null))
-                .at(reader.site(nodes.get(id).folder()));
+                nodes.get(id).folder(),
+                handle.orElse(null),
+                state,
+                diskBytes,
+                state == NodeStatus.State.WAITING && isEmpty ? "started empty; its log says what it waits for" : null,
+                StatusReader.warmingUp(aeronFolder),
+                ScrubNote.read(nodes.get(id).folder()).warning(),
+                diskShortage,
+                clock.map(ClockNotes.Warning::text).orElse(null));
     }
 
     private Optional<ClockNotes.Warning> clockWarning(int id, long pid) {

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tallystick.base.AtomicFile;
@@ -560,7 +559,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    private static void claim(Path folder) {
+    static void claim(Path folder) {
         try {
             OwnerOnly.claimDirectory(folder);
         } catch (IOException e) {
@@ -577,24 +576,24 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** Does something while the lock is held; throws where another keeps it for longer than the timeout. */
-    static <T> T locking(Path folder, Duration timeout, Supplier<T> action) {
+    static <T> T locking(Path folder, Duration timeout, Job<T> action) {
         Path file = folder.resolve("lock");
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            if (!Waiting.until(timeout, () -> tryLock(channel))) {
+            if (!Waiting.until(timeout, () -> FileLocks.tryLock(channel))) {
                 throw new LocalClusterException(folder + ": another process has been starting or stopping nodes here"
                         + " for " + timeout.toSeconds() + " s; it holds " + file);
             }
-            return action.get();
+            return action.run();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static boolean tryLock(FileChannel channel) {
-        try {
-            return FileLocks.tryLock(channel);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /** What is done while a lock is held. */
+    @InternalApi
+    @FunctionalInterface
+    public interface Job<T> {
+        /** {@return its result} */
+        T run() throws IOException;
     }
 }

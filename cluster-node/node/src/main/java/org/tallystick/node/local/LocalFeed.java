@@ -143,14 +143,10 @@ public final class LocalFeed {
                 });
     }
 
-    private Properties read() {
-        try {
-            PropertyFile file = PropertyFile.read(settings);
-            file.values().forEach((key, value) -> PropertyFile.checkPlain(settings.toString(), key, value));
-            return file.toProperties();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private Properties read() throws IOException {
+        PropertyFile file = PropertyFile.read(settings);
+        file.values().forEach((key, value) -> PropertyFile.checkPlain(settings.toString(), key, value));
+        return file.toProperties();
     }
 
     /** Waits until its port takes connections. Returns false if it has ended, or is not that far in time. */

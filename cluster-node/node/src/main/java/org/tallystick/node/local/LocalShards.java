@@ -1,7 +1,6 @@
 package org.tallystick.node.local;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,18 +45,8 @@ public final class LocalShards {
         }
         // A configuration checks itself, before anything is written.
         config.apply(folderOf(folder, 0));
-        try {
-            OwnerOnly.claimDirectory(folder);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return LocalCluster.locking(folder, LocalCluster.TIMEOUT, () -> {
-            try {
-                return prepareLocked(folder, count, config);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+        LocalCluster.claim(folder);
+        return LocalCluster.locking(folder, LocalCluster.TIMEOUT, () -> prepareLocked(folder, count, config));
     }
 
     /**

@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -153,12 +152,6 @@ final class NodeProcess {
         return find().map(process -> stateOf(process.pid()) == 'T').orElse(false);
     }
 
-    Duration uptime() {
-        return find().flatMap(process -> process.info().startInstant())
-                .map(began -> Duration.between(began, Instant.now()))
-                .orElse(null);
-    }
-
     /** Removes the shared memory that a dead process left; what tells that it was killed stays. */
     void removeSharedMemory() {
         if (!isRunning()) {
@@ -220,13 +213,13 @@ final class NodeProcess {
         Path file = Path.of("/proc", Long.toString(process.pid()), "cmdline");
         try {
             if (Files.exists(file)) {
-                String line = readAtOnce(file);
+                String line = readAtOnce(file, USUAL_COMMAND_LENGTH);
                 long beganNs = System.nanoTime();
                 while (line.isEmpty()
                         && ENDED_STATES.indexOf(stateOf(process.pid())) < 0
                         && System.nanoTime() - beganNs < BECOMING_NS) {
                     Thread.yield();
-                    line = readAtOnce(file);
+                    line = readAtOnce(file, USUAL_COMMAND_LENGTH);
                 }
                 if (line.isEmpty()) {
                     Waiting.until(EXIT_TIMEOUT, () -> !hasOtherThreads(process.pid()));
@@ -248,10 +241,6 @@ final class NodeProcess {
     }
 
     /** In several reads, the first could be of one program and the others of the next. */
-    private static String readAtOnce(Path file) throws IOException {
-        return readAtOnce(file, USUAL_COMMAND_LENGTH);
-    }
-
     private static String readAtOnce(Path file, int capacity) throws IOException {
         byte[] bytes = new byte[capacity];
         try (InputStream in = Files.newInputStream(file)) {

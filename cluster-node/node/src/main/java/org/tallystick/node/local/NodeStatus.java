@@ -138,28 +138,6 @@ public record NodeStatus(
         LEADER
     }
 
-    /** The same status with a site. */
-    public NodeStatus at(Site named) {
-        return new NodeStatus(
-                id,
-                pid,
-                state,
-                role,
-                term,
-                commitPosition,
-                logPosition,
-                eventPosition,
-                connections,
-                snapshots,
-                market,
-                diskBytes,
-                uptime,
-                warning,
-                clocks,
-                catchUp,
-                named);
-    }
-
     /** Whether its process lives. */
     public boolean isRunning() {
         return pid != NONE;

@@ -3,7 +3,6 @@ package org.tallystick.node.local;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /** Waits for other processes, which cannot wake this one: looks again and again until a deadline. */
 public final class Waiting {
@@ -15,6 +14,13 @@ public final class Waiting {
 
     private Waiting() {}
 
+    /** A condition whose check may throw. */
+    @FunctionalInterface
+    public interface Condition<E extends Exception> {
+        /** {@return whether the wait is over} */
+        boolean holds() throws E;
+    }
+
     /**
      * Waits until a condition holds.
      *
@@ -23,10 +29,10 @@ public final class Waiting {
      * @return false where the condition did not hold in time
      * @throws LocalClusterException where the thread is interrupted
      */
-    public static boolean until(Duration timeout, BooleanSupplier condition) {
+    public static <E extends Exception> boolean until(Duration timeout, Condition<E> condition) throws E {
         long beganNs = System.nanoTime();
         long checkedNs = beganNs;
-        while (!condition.getAsBoolean()) {
+        while (!condition.holds()) {
             if (System.nanoTime() - beganNs > timeout.toNanos()) {
                 return false;
             }

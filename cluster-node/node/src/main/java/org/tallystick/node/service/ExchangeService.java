@@ -338,7 +338,8 @@ public final class ExchangeService implements ClusteredService {
         egress.engine(engine);
         if (snapshotImage != null) {
             long beganNs = System.nanoTime();
-            snapshot.read(snapshotImage, engine, storage.snapshotOrders(), cluster.idleStrategy(), this::watchMemory);
+            snapshot.read(
+                    snapshotImage, engine, storage.atStart.snapshotOrders(), cluster.idleStrategy(), this::watchMemory);
             watch.onSnapshotLoaded(beganNs, cluster.logPosition());
             if (engine.hasGenesis()) {
                 gate.fence().follow(engine);

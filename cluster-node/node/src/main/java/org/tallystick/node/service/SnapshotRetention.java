@@ -54,7 +54,7 @@ final class SnapshotRetention implements AutoCloseable {
         this.keep = storage.config.snapshotsToKeep();
         this.leftBefore = new ArrayList<>(storage.invalidSnapshots);
         // At once: the replay takes it again, and then nothing lists these recordings any more.
-        storage.unfinishedSnapshots().forEach(this::purge);
+        storage.atStart.unfinishedSnapshots().forEach(this::purge);
     }
 
     void onSnapshot(long logPosition) {

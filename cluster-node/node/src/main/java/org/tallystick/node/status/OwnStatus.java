@@ -1,8 +1,6 @@
 package org.tallystick.node.status;
 
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -84,15 +82,11 @@ public final class OwnStatus {
             SettingsNote.read(config.folder()).forEach((name, value) -> answer.put(MemberAnswer.SETTING + name, value));
             return answer;
         }
-        Duration uptime = process.info()
-                .startInstant()
-                .map(began -> Duration.between(began, Instant.now()))
-                .orElse(null);
         NodeStatus status = reader.status(
-                process.pid(),
+                config.folder(),
+                process,
                 state,
                 diskBytes(),
-                uptime,
                 reason,
                 StatusReader.warmingUp(aeronFolder),
                 ScrubNote.read(config.folder()).warning(),
@@ -117,7 +111,7 @@ public final class OwnStatus {
         if (status.snapshots() > 0) {
             answer.put(MemberAnswer.SNAPSHOT_POSITION, StatusReader.snapshotPosition(config.folder()));
         }
-        return answer.put(MemberAnswer.RESTORE_POINT, restorePoint(state)).add(status.at(reader.site(config.folder())));
+        return answer.put(MemberAnswer.RESTORE_POINT, restorePoint(state)).add(status);
     }
 
     /** Null from a member whose log is empty, or is being copied from another member. */

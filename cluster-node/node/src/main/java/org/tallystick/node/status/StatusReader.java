@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -81,8 +82,9 @@ public record StatusReader(int id, CounterValues counters) {
         return election == NodeCounter.UNKNOWN ? NodeStatus.State.STARTING : NodeStatus.State.ELECTION;
     }
 
-    /** Adds the counters to what is known of the process and the disk. Each warning may be null. */
-    public NodeStatus status(long pid, NodeStatus.State state, long diskBytes, Duration uptime, String... warnings) {
+    /** Adds the counters to what is known of the process and the disk. The process and each warning may be null. */
+    public NodeStatus status(
+            Path folder, ProcessHandle process, NodeStatus.State state, long diskBytes, String... warnings) {
         String warning = Stream.concat(
                         Stream.of(warnings),
                         Stream.of(
@@ -94,9 +96,13 @@ public record StatusReader(int id, CounterValues counters) {
                                 withoutBudget()))
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining("; "));
+        Duration uptime = Optional.ofNullable(process)
+                .flatMap(alive -> alive.info().startInstant())
+                .map(began -> Duration.between(began, Instant.now()))
+                .orElse(null);
         return new NodeStatus(
                 id,
-                pid,
+                process == null ? NodeStatus.NONE : process.pid(),
                 state,
                 NodeStatus.Role.values()[(int) counters.ofAeron(AeronCounters.CLUSTER_NODE_ROLE_TYPE_ID) + 1],
                 counters.ofAeron(AeronCounters.CLUSTER_LEADERSHIP_TERM_ID_TYPE_ID),
@@ -121,7 +127,7 @@ public record StatusReader(int id, CounterValues counters) {
                         known(NodeCounter.ENGINE_TIME, Instant::ofEpochMilli),
                         known(NodeCounter.ENGINE_TIME_AHEAD, Duration::ofMillis)),
                 catchUp(state),
-                NodeStatus.Site.NONE);
+                site(folder));
     }
 
     /** From the note in a node's folder, and a leader's counters. */

@@ -36,7 +36,11 @@ public final class DataCheck {
     private long snapshotLogPosition;
     private long logEndPosition;
     private LogTime logTime;
-    private MarkVerdict verdict;
+    /** Whether the event stream ends before the snapshot, so that only a peer can supply the rest. */
+    private boolean needsRefill;
+    /** Whether the event stream ends before the high-water mark. */
+    private boolean lacksEvents;
+
     private List<LogEntries.Snapshot> unfinished = List.of();
 
     public DataCheck(DataFolder folder, int memberId, StorageConfig config, HighWaterMarkFile markFile) {
@@ -98,10 +102,6 @@ public final class DataCheck {
 
     public LogTime logTime() {
         return logTime;
-    }
-
-    public MarkVerdict verdict() {
-        return verdict;
     }
 
     private HighWaterMark mark() {
@@ -198,28 +198,26 @@ public final class DataCheck {
         long noted = Math.max(snapshotLogPosition, Math.max(events.logPosition(), notedLogPosition()));
         long end = logEnd == null ? 0 : logEnd.position();
         logEndPosition = end;
-        verdict = MarkVerdict.of(
-                noted,
-                end,
-                logEnd != null && logEnd.isTorn(),
-                config.acceptLoss(),
-                mark() == null ? 0 : mark().eventPosition(),
-                snapshotEvents,
-                events.position());
-        switch (verdict.log()) {
-            case SHORT ->
+        needsRefill = events.position() < snapshotEvents;
+        lacksEvents = mark() != null && events.position() < mark().eventPosition();
+        if (end < noted) {
+            if (config.acceptLoss() == StorageConfig.NO_LOSS) {
                 throw new StorageException(shortLog(noted, end, logEnd, events) + " " + adviceForShortLog(end));
-            case OTHER_LOSS_ACCEPTED ->
+            }
+            if (config.acceptLoss() != end) {
                 throw new StorageException(
                         shortLog(noted, end, logEnd, events) + " The accepted loss was after position "
                                 + config.acceptLoss() + ", which is a different one");
-            case LOSS_ACCEPTED -> acceptLoss(noted, logEnd);
-            case TORN_TAIL -> mend("the log's recording", logEnd);
-            case FINE -> checkAcceptance(end);
+            }
+            acceptLoss(noted, logEnd);
+            return;
         }
-        if (verdict.log() != MarkVerdict.Log.LOSS_ACCEPTED) {
-            judgeEvents(events, snapshotEvents);
+        if (logEnd != null && logEnd.isTorn()) {
+            mend("the log's recording", logEnd);
+        } else {
+            checkAcceptance(end);
         }
+        judgeEvents(events, snapshotEvents);
     }
 
     private boolean isGuarded(StoredEvents events) {
@@ -294,10 +292,10 @@ public final class DataCheck {
             events.end().restoreLengths(reliedEventPosition());
         }
         long end = events.position();
-        if (verdict.events() == MarkVerdict.Events.REGENERATE) {
+        if (lacksEvents && !needsRefill) {
             notes.add("the event stream's recording is short: it ends at " + end + ", but the recorded end is "
                     + mark().eventPosition() + ". What is missing is regenerated from the log");
-        } else if (verdict.events() == MarkVerdict.Events.REFILL) {
+        } else if (needsRefill) {
             String missing = "the event stream's recording is short: it ends at " + end
                     + ", the snapshot needs it up to " + snapshotEvents + ", and the log cannot regenerate that";
             if (config.eventPeers().isEmpty()) {
@@ -324,12 +322,10 @@ public final class DataCheck {
         }
         notes.add("accepted by the operator: the log ends at " + end + ", what was committed up to " + noted
                 + " is lost on this node. What was cut off is kept in " + keep);
-        MarkVerdict accepted = verdict;
         open();
         judgeEvents(
                 StoredEvents.read(eventRecording, 0),
                 snapshot == null ? 0 : snapshot.eventStream().position());
-        verdict = accepted;
     }
 
     private void rewriteMark(long logEnd, EventStreamPoint events) {

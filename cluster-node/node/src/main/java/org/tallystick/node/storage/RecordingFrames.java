@@ -6,7 +6,7 @@ import io.aeron.protocol.HeaderFlyweight;
  * The frames of a recording, read from its files in order, each checked for its place and its checksum. The first that is
  * not right ends the reading.
  */
-public class RecordingFrames extends CurrentFrame {
+public class RecordingFrames extends Frames {
     private final RecordingBytes bytes;
     private final long limit;
 

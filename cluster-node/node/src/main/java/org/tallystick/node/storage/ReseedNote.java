@@ -10,18 +10,12 @@ import org.tallystick.base.AtomicFile;
 /**
  * Says in an emptied folder how far the node had the log before. Until it has that again it must not be elected: two
  * members that were emptied would be a majority without a log, and the third would cut off its own.
+ *
+ * @param logPosition how far the node had the log; -1 without a note
  */
-public final class ReseedNote {
+public record ReseedNote(Path file, long logPosition) {
     private static final String FILE_NAME = "reseeded.txt";
     private static final long NONE = -1;
-
-    private final Path file;
-    private final long logPosition;
-
-    private ReseedNote(Path file, long logPosition) {
-        this.file = file;
-        this.logPosition = logPosition;
-    }
 
     /** Leaves a note in a folder, forced to the disk. */
     public static void write(Path folder, long logPosition) throws IOException {
@@ -45,11 +39,6 @@ public final class ReseedNote {
 
     public boolean exists() {
         return logPosition != NONE;
-    }
-
-    /** How far the node had the log, or -1. */
-    public long logPosition() {
-        return logPosition;
     }
 
     /** Takes the note away once the node has so much of the log again. */

@@ -121,9 +121,8 @@ class EventRefillTest {
     }
 
     private void startAndTrade(String... peers) {
-        StorageConfig config = StorageConfig.defaults()
-                .eventPeers(List.of(peers), PeerArchive.freeEndpoint())
-                .peerTimeout(PEER_TIMEOUT);
+        StorageConfig config =
+                new StorageConfig(List.of(peers), PeerArchive.freeEndpoint(), PEER_TIMEOUT, StorageConfig.NO_LOSS, 2);
         try (TestNode node = TestNode.start(copy.path, config)) {
             node.join().bid(10_001, 10);
         }

@@ -31,7 +31,7 @@ class SnapshotRetentionTest {
 
     @Test
     void shouldKeepTheNewestTwo() {
-        run(StorageConfig.defaults(), 4, 2);
+        run(StorageConfig.alone(StorageConfig.NO_LOSS, 2), 4, 2);
 
         for (int i = 0; i < 4; i++) {
             Recording consensus = stored().recording(taken.get(i).consensusRecordingId());
@@ -51,12 +51,12 @@ class SnapshotRetentionTest {
 
     @Test
     void shouldKeepAllWhereThatIsAsked() {
-        run(StorageConfig.defaults().snapshotsToKeep(0), 3, 3);
+        run(StorageConfig.alone(StorageConfig.NO_LOSS, 0), 3, 3);
     }
 
     @Test
     void shouldRemoveWhatAnEarlierRunLeft() {
-        run(StorageConfig.defaults().snapshotsToKeep(0), 3, 3);
+        run(StorageConfig.alone(StorageConfig.NO_LOSS, 0), 3, 3);
         new LogEntries(folder.resolve("cluster")).invalidate(taken.get(0));
 
         try (TestNode node = TestNode.start(folder)) {

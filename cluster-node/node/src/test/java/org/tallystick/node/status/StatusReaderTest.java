@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.Duration;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.tallystick.node.counters.CatchUpProgress;
 import org.tallystick.node.counters.CounterTable;
@@ -34,7 +34,7 @@ class StatusReaderTest {
                 .with(NodeCounter.CATCH_UP_BEHIND, 0, 0, 5_000)
                 .with(NodeCounter.CATCH_UP_GAIN, 0, 0, -20);
         StatusReader reader = new StatusReader(0, counters.read(0));
-        NodeStatus local = reader.status(1, NodeStatus.State.ELECTION, 0, Duration.ZERO);
+        NodeStatus local = reader.status(Path.of("absent"), ProcessHandle.current(), NodeStatus.State.ELECTION, 0);
 
         NodeStatus remote = MemberAnswer.parse(
                         MemberAnswer.of(0, 3, local.state()).add(local).encode())
@@ -42,13 +42,14 @@ class StatusReaderTest {
 
         assertEquals(new CatchUpProgress(5_000, -20), remote.catchUp());
         assertEquals("catching up: 5,000 bytes behind, not gaining", remote.warning());
-        assertNull(reader.status(1, NodeStatus.State.UP, 0, Duration.ZERO).catchUp());
+        assertNull(reader.status(Path.of("absent"), ProcessHandle.current(), NodeStatus.State.UP, 0)
+                .catchUp());
     }
 
     private static String warningUnder(int rulesVersion) {
         CounterTable counters = new CounterTable().with(NodeCounter.RULES_VERSION, 0, 0, rulesVersion);
         return new StatusReader(0, counters.read(0))
-                .status(1, NodeStatus.State.UP, 0, Duration.ZERO)
+                .status(Path.of("absent"), ProcessHandle.current(), NodeStatus.State.UP, 0)
                 .warning();
     }
 }
