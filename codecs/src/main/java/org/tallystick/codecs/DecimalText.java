@@ -1,6 +1,5 @@
 package org.tallystick.codecs;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
@@ -180,29 +179,6 @@ public final class DecimalText {
             target[start] = (byte) ('0' + Math.abs((int) rest));
         }
         return end - offset;
-    }
-
-    /**
-     * Formats a number as {@link #format} does.
-     *
-     * @param value any {@code long}, in units of {@code 10^-decimals}
-     * @param decimals 0 to {@value #MAX_DECIMALS}
-     * @param target takes the text
-     * @throws IOException where {@code target} throws it
-     * @throws IllegalArgumentException where {@code decimals} is out of range
-     */
-    public static void append(final long value, final int decimals, final Appendable target) throws IOException {
-        checkDecimals(decimals);
-        if (value < 0) {
-            target.append('-');
-        }
-        final int digits = Math.max(digitCount(value), decimals + 1);
-        for (int i = digits - 1; i >= 0; i--) {
-            target.append((char) ('0' + Math.abs((int) (value / POWERS_OF_TEN[i] % 10))));
-            if (i == decimals && i > 0) {
-                target.append('.');
-            }
-        }
     }
 
     /**

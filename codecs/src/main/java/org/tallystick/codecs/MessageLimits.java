@@ -25,9 +25,6 @@ public final class MessageLimits {
     /** Greatest length in characters of the name of a participant, an account or a session. */
     public static final int MAX_NAME_LENGTH = 24;
 
-    /** Greatest length in characters of a symbol. */
-    public static final int MAX_SYMBOL_LENGTH = 24;
-
     /** Greatest length in characters of a description. */
     public static final int MAX_DESCRIPTION_LENGTH = 40;
 
@@ -36,12 +33,6 @@ public final class MessageLimits {
 
     /** Most decimals of a price or a quantity. */
     public static final int MAX_DECIMALS = 18;
-
-    /** Greatest price, in the smallest unit of the instrument's price decimals. */
-    public static final long MAX_PRICE = Long.MAX_VALUE;
-
-    /** Greatest quantity, in the smallest unit of the instrument's quantity decimals. */
-    public static final long MAX_QUANTITY = Long.MAX_VALUE;
 
     /** Greatest client order id; the least is 1. */
     public static final long MAX_CL_ORD_ID = Long.MAX_VALUE;

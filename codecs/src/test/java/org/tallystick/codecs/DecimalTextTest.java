@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -206,17 +205,10 @@ final class DecimalTextTest {
         return parsed;
     }
 
-    /** Formats in every way, which must agree. */
+    /** Formats, and checks the length. */
     private static String format(final long value, final int decimals) {
         final String text = DecimalText.toString(value, decimals);
         assertTrue(text.length() <= DecimalText.MAX_LENGTH, text);
-        final StringBuilder appended = new StringBuilder();
-        try {
-            DecimalText.append(value, decimals, appended);
-        } catch (final IOException e) {
-            throw new AssertionError(e);
-        }
-        assertEquals(text, appended.toString());
         return text;
     }
 }

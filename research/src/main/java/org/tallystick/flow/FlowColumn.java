@@ -67,10 +67,6 @@ public enum FlowColumn {
         return isExtended() && termIndex() < TERMS.size() ? field : null;
     }
 
-    public boolean isRequired() {
-        return REQUIRED.contains(this);
-    }
-
     /** The place of a term among the {@link #TERMS}. */
     int termIndex() {
         return ordinal() - EXPIRE_NS.ordinal();

@@ -154,11 +154,6 @@ public record InstrumentSpec(
         return maxPriceAgeMs != ClearingTerms.ABSENT;
     }
 
-    /** Whether it is a future or a perpetual. */
-    public boolean isDerivative() {
-        return clearing != null && clearing.isDerivative();
-    }
-
     /** Its word in the column {@code kind}. */
     public String kindWord() {
         if (isAsset) {

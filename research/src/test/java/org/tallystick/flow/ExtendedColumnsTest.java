@@ -12,6 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tallystick.flow.imports.FileCheck;
+import org.tallystick.flow.run.FlowProtection;
+import org.tallystick.flow.run.FlowRun;
 
 /** The columns of expiry times, trailing stops, pegs, text ids and links, as a check of a file reads and writes them. */
 final class ExtendedColumnsTest {
@@ -89,6 +91,8 @@ final class ExtendedColumnsTest {
         return FileCheck.of(
                 Files.writeString(folder.resolve("flow.csv"), HEADER + rest + "\n"),
                 instruments,
+                FlowProtection.NONE,
+                FlowRun.ANY_RULES,
                 (stage, done, total) -> {});
     }
 }

@@ -113,7 +113,7 @@ final class MonitoringTest {
                         "seal run --follow --cluster .",
                         "backup create --follow --cluster . --to backup",
                         "log export --follow --to duckdb:export.duckdb --connect "
-                                + cluster.archiveEndpoints().get(0) + " --key " + LocalCluster.DEVELOPMENT_KEY,
+                                + cluster.members().get(0).archive() + " --key " + LocalCluster.DEVELOPMENT_KEY,
                         "shards relay" + shards)
                 .map(line -> line + " --metrics 127.0.0.1:"
                         + PORTS.computeIfAbsent(line.split(" ")[0], name -> httpPort + 10 + PORTS.size()))

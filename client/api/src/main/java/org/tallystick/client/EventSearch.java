@@ -43,7 +43,6 @@ final class EventSearch implements AutoCloseable {
     private ArchiveReplay replay;
     private boolean hasFrame;
     private long frameSeq;
-    private int probes;
 
     /** {@code positionHint} is near the event, -1 where nothing is known. */
     EventSearch(
@@ -68,7 +67,6 @@ final class EventSearch implements AutoCloseable {
             if (replay == null) {
                 probed = next();
                 hasFrame = false;
-                probes++;
                 replay = new ArchiveReplay(
                         aeron, archive, config, recording.id(), recording.place(probed), EventStreamFormat.MTU_LENGTH);
             }
@@ -139,11 +137,6 @@ final class EventSearch implements AutoCloseable {
     /** Number of the first event there is, where that was asked for. */
     long oldestSeq() {
         return oldestSeq;
-    }
-
-    /** Small replays that were made. */
-    int probes() {
-        return probes;
     }
 
     /** A small replay that is under way ends for want of a reader. */

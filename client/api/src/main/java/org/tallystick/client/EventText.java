@@ -37,20 +37,6 @@ public final class EventText {
     public EventText() {}
 
     /**
-     * Says one event and learns what it defines.
-     *
-     * @param seq        number of the event, the first word of the line
-     * @param templateId of its message in the schema of events
-     * @param buffer     holding the event
-     * @param offset     of its SBE message header
-     * @return one line, without a line end
-     * @throws EventStreamException where the event is not what an exchange writes
-     */
-    public String render(long seq, int templateId, DirectBuffer buffer, int offset) {
-        return seq + " " + event(templateId, buffer, offset);
-    }
-
-    /**
      * Says one event, without its number, and learns what it defines.
      *
      * @param templateId of its message in the schema of events; one that is not known gives {@code EVENT} and its number

@@ -62,10 +62,6 @@ final class OpenSessions {
         List.copyOf(all).forEach(consumer);
     }
 
-    int size() {
-        return all.size();
-    }
-
     /** Does what is due, as far as the connection takes it; returns how many sessions were worked on. */
     int poll(long nowNs) {
         SessionDialog dialog;

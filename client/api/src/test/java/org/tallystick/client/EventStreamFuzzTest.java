@@ -97,7 +97,7 @@ class EventStreamFuzzTest {
                 final int offset,
                 final int length) {
             count++;
-            final String line = text.render(seq, templateId, buffer, offset);
+            final String line = seq + " " + text.event(templateId, buffer, offset);
             assertFalse(line.contains("\n"), line);
         }
 

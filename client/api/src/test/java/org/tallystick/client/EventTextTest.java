@@ -161,7 +161,7 @@ final class EventTextTest {
                 .triggerPrice(PhaseChangedEncoder.triggerPriceNullValue())
                 .phaseReason(PhaseReason.NULL_VAL);
 
-        assertEquals("5 PHASE ABC CONTINUOUS was=CLOSED", text.render(5, PhaseChangedEncoder.TEMPLATE_ID, buffer, 0));
+        assertEquals("PHASE ABC CONTINUOUS was=CLOSED", text.event(PhaseChangedEncoder.TEMPLATE_ID, buffer, 0));
     }
 
     @Test

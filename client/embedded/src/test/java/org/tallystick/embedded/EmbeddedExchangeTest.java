@@ -227,7 +227,7 @@ class EmbeddedExchangeTest {
             List<String> lines = new ArrayList<>();
             EventText text = new EventText();
             EventHandler handler = (seq, topic, templateId, buffer, offset, length) -> {
-                String line = text.render(seq, templateId, buffer, offset);
+                String line = seq + " " + text.event(templateId, buffer, offset);
                 // Connections and attachments have numbers of their own every time.
                 if (topic != 5 && topic != 8) {
                     lines.add(line.substring(line.indexOf(' ') + 1));

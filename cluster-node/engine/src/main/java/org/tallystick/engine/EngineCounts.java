@@ -1,7 +1,6 @@
 package org.tallystick.engine;
 
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.engine.session.Connections;
 
 /** What an engine has done since it was made, and holds now, for operators. No part of the replicated state. */
 public final class EngineCounts {
@@ -11,11 +10,9 @@ public final class EngineCounts {
     long duplicates;
 
     private final ExchangeEngine engine;
-    private final Connections connections;
 
-    EngineCounts(ExchangeEngine engine, Connections connections) {
+    EngineCounts(ExchangeEngine engine) {
         this.engine = engine;
-        this.connections = connections;
     }
 
     void onReject(RejectReason reason) {
@@ -62,17 +59,5 @@ public final class EngineCounts {
 
     public int sessions() {
         return engine.venue().sessions().count();
-    }
-
-    public int cancelWindows() {
-        return engine.venue().sessions().cancelWindows();
-    }
-
-    public int connections() {
-        return connections.count();
-    }
-
-    public long eventSeq() {
-        return engine.eventSeq();
     }
 }

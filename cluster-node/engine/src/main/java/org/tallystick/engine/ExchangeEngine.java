@@ -48,7 +48,7 @@ public final class ExchangeEngine {
     private final Blocks blocks;
     private final EngineParts parts;
     private final EngineSnapshots snapshots;
-    private final EngineCounts counts = new EngineCounts(this, connections);
+    private final EngineCounts counts = new EngineCounts(this);
 
     // Replaced by the genesis, and when its rules or capacity limits change.
     private CommandValidator validator;

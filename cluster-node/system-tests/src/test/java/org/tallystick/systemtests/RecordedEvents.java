@@ -47,7 +47,7 @@ final class RecordedEvents implements EventHandler {
         if (seq > untilSeq) {
             return;
         }
-        lines.add(text.render(seq, templateId, buffer, offset));
+        lines.add(seq + " " + text.event(templateId, buffer, offset));
         if (templateId == OrderAcceptedDecoder.TEMPLATE_ID) {
             acceptedOrders.add(
                     accepted.wrapAndApplyHeader(buffer, offset, header).order().clOrdId());

@@ -146,7 +146,6 @@ public record GatewayConfig(
         private Clock clock = Clock.systemUTC();
         private Consumer<String> log = System.err::println;
         private int window = MarketState.WINDOW;
-        private SocketLimits socketLimits = SocketLimits.DEFAULT;
         private Duration keepHistory;
         private int historyMemoryMb = RowStore.CACHE_MB;
         private Path seal;
@@ -236,11 +235,6 @@ public record GatewayConfig(
             return this;
         }
 
-        public Builder socketLimits(SocketLimits value) {
-            socketLimits = value;
-            return this;
-        }
-
         public Builder keepHistory(Duration value) {
             keepHistory = value;
             return this;
@@ -292,7 +286,7 @@ public record GatewayConfig(
                     clock,
                     log,
                     window,
-                    socketLimits,
+                    SocketLimits.DEFAULT,
                     keepHistory,
                     historyMemoryMb,
                     seal,

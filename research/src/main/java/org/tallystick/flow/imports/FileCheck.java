@@ -80,17 +80,6 @@ public final class FileCheck {
         this.scratch = scratch;
     }
 
-    /** Reads a whole file. A flow's instruments may be null: then they are looked for beside it. */
-    public static Finding of(Path file, Path instruments, FlowRun.Listener progress) throws IOException {
-        return of(file, instruments, FlowProtection.NONE, progress);
-    }
-
-    /** Reads a whole file, and runs a flow with this protection. */
-    public static Finding of(Path file, Path instruments, FlowProtection protection, FlowRun.Listener progress)
-            throws IOException {
-        return of(file, instruments, protection, FlowRun.ANY_RULES, progress);
-    }
-
     /** The same under a version of the rules. */
     public static Finding of(
             Path file, Path instruments, FlowProtection protection, int rulesVersion, FlowRun.Listener progress)

@@ -222,10 +222,6 @@ public final class MarketClient extends BlockingClient<IOException> {
         return connection().poll();
     }
 
-    public boolean isOpen() {
-        return connection().isOpen();
-    }
-
     @Override
     public void close() {
         super.close();

@@ -31,6 +31,8 @@ import org.tallystick.flow.RowDetail.Recorded;
 import org.tallystick.flow.imports.MboImporter.PriceFormat;
 import org.tallystick.flow.imports.crypto.CryptoFormat;
 import org.tallystick.flow.imports.crypto.CryptoImporter;
+import org.tallystick.flow.run.FlowProtection;
+import org.tallystick.flow.run.FlowRun;
 import org.tallystick.testing.Fuzzing;
 
 /** Any bytes as recorded market data. {@code scripts/fuzz.sh} searches on. */
@@ -310,7 +312,7 @@ class ImportersFuzzTest {
     void shouldNameOrRefuseAnyFile(final byte[] bytes) throws IOException {
         final Path file = Fuzzing.file("any", bytes);
         try {
-            FileCheck.of(file, null, (stage, done, total) -> {});
+            FileCheck.of(file, null, FlowProtection.NONE, FlowRun.ANY_RULES, (stage, done, total) -> {});
         } catch (final IOException e) {
             assertTrue(e.getMessage().startsWith(file.toString()), e.getMessage());
             Fuzzing.assertNamesCause(e, file);

@@ -36,6 +36,8 @@ import org.tallystick.flow.paper.Latency;
 import org.tallystick.flow.paper.PaperFlow;
 import org.tallystick.flow.paper.PaperMoney;
 import org.tallystick.flow.paper.PaperStatement;
+import org.tallystick.flow.run.FlowProtection;
+import org.tallystick.flow.run.FlowRun;
 
 @Timeout(120)
 final class PerpetualsTest {
@@ -250,7 +252,8 @@ final class PerpetualsTest {
         Imported imported = Imported.verified(folder, "none", new byte[0], path -> importer);
         assertEquals(0, imported.summary().verification().rejectedRows());
         assertTrue(imported.instruments().contains("BTCUSDT,1,0.1,3,0.001,PERPETUAL"), imported.instruments());
-        FileCheck.Finding finding = FileCheck.of(folder.resolve("flow.csv"), null, (stage, done, total) -> {});
+        FileCheck.Finding finding = FileCheck.of(
+                folder.resolve("flow.csv"), null, FlowProtection.NONE, FlowRun.ANY_RULES, (stage, done, total) -> {});
         assertEquals(List.of(), finding.problems());
         assertEquals(List.of(), finding.warnings());
     }

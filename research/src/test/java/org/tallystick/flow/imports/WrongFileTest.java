@@ -15,13 +15,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.tallystick.flow.run.FlowProtection;
+import org.tallystick.flow.run.FlowRun;
 
 final class WrongFileTest {
     @TempDir
     private Path folder;
 
     private static void assertNamed(String kind, Path file) {
-        String said = assertThrows(IOException.class, () -> FileCheck.of(file, null, (stage, done, total) -> {}))
+        String said = assertThrows(
+                        IOException.class,
+                        () -> FileCheck.of(
+                                file, null, FlowProtection.NONE, FlowRun.ANY_RULES, (stage, done, total) -> {}))
                 .getMessage();
         assertTrue(said.contains(kind), said);
         assertEquals(Optional.of(said), FileCheck.otherKind(file, "binance"));

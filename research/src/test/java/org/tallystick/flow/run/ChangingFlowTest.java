@@ -49,7 +49,7 @@ final class ChangingFlowTest {
                         7,NEW,OTHER,,3,B,,10.1,1
                         """, RunFixture.INSTRUMENTS);
 
-        FileCheck.Finding finding = FileCheck.of(fixture.flow(), null, QUIET);
+        FileCheck.Finding finding = FileCheck.of(fixture.flow(), null, FlowProtection.NONE, FlowRun.ANY_RULES, QUIET);
 
         assertEquals(2, finding.warningCount(), finding::toString);
         assertEquals(1, finding.problemCount(), finding::toString);

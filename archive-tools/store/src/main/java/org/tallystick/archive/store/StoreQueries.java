@@ -236,10 +236,6 @@ public final class StoreQueries {
                         .map(table -> rows(table, its, all)));
     }
 
-    public boolean isBusted(long tradeId) {
-        return !busted(tradeId, tradeId).isEmpty();
-    }
-
     /** The ids of the busted trades among those from one id to another, inclusive. */
     public List<Long> busted(long firstId, long lastId) {
         return select(

@@ -190,19 +190,9 @@ public final class EventRow {
         return at < 0 ? ABSENT : numbers[at];
     }
 
-    /** A number of 256 bits; null if the table has no such column. */
-    public BigInteger wide(String column) {
-        return wideAt(PLACES.get(table).get(column));
-    }
-
     private BigInteger wideAt(Integer place) {
         String digits = textAt(place);
         return digits == null ? null : new BigInteger(digits);
-    }
-
-    /** An id of 32 bits; 0 if there is none. */
-    public int id(String column) {
-        return (int) number(column);
     }
 
     /** A text or a word; null if it is NULL or the table has no such column. */

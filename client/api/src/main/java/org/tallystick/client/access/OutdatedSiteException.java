@@ -10,23 +10,14 @@ public final class OutdatedSiteException extends IllegalStateException {
     /** The client's. */
     private final long seenId;
 
-    /** The site's. */
-    private final long statedId;
-
     OutdatedSiteException(long seenId, long statedId, String advice) {
         super("refusing an old site of the exchange: takeover " + seenId + " has replaced it, and it states "
                 + (statedId == 0 ? "no takeover" : "takeover " + statedId) + ". Connect to the new site" + advice);
         this.seenId = seenId;
-        this.statedId = statedId;
     }
 
     /** {@return the id of the latest takeover that the client has seen} */
     public long seenId() {
         return seenId;
-    }
-
-    /** {@return the id of the latest takeover that the old site knows; 0 for none} */
-    public long statedId() {
-        return statedId;
     }
 }

@@ -310,9 +310,4 @@ public final class TokenTable implements EventHandler {
     public long changes() {
         return changes.get();
     }
-
-    /** Forgets all tokens. Lookups fail until the table is filled again; {@link #replaceWith} has no such gap. */
-    public void clear() {
-        replaceWith(new TokenTable());
-    }
 }

@@ -96,11 +96,6 @@ public final class Session {
         return reports.reach();
     }
 
-    /** Bytes that its ring holds now. */
-    public int ringCapacity() {
-        return reports.capacity();
-    }
-
     /** Null before its first {@code SessionNote}. */
     public GatewayNumbers gatewayNumbers() {
         return reports.numbers;

@@ -14,11 +14,6 @@ public final class ApplyTimes extends TimeHistogram {
         super(TimeMetric.APPLY);
     }
 
-    /** Greatest time that a bucket, from 0, counts: 256 to 134,217,728 ns; {@link Long#MAX_VALUE} for the last. */
-    public static long boundNs(int bucket) {
-        return TimeMetric.APPLY.boundNs(bucket);
-    }
-
     public boolean isNextTimed() {
         return messages++ % EVERY == 0;
     }

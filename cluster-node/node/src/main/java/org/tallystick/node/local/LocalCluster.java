@@ -303,11 +303,6 @@ public final class LocalCluster implements AutoCloseable {
         return Member.ingressEndpoints(nodes.stream().map(LocalNode::member).toList());
     }
 
-    /** Where readers of the event stream reach the archive of each node, {@code host:port} in the order of the ids. */
-    public List<String> archiveEndpoints() {
-        return nodes.stream().map(node -> node.member().archive()).toList();
-    }
-
     /**
      * Starts the nodes that do not run, and waits for nothing.
      *

@@ -38,11 +38,6 @@ public final class Secrets {
         return sha256(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** {@return the first bytes of the text's SHA-256, in hex} */
-    public static String hash(String text, int bytes) {
-        return HexFormat.of().formatHex(sha256(text), 0, bytes);
-    }
-
     /** {@return a text with {@code ***} in place of API tokens, and of FIX passwords and signatures} */
     public static String mask(String text) {
         boolean mayHaveSecret =

@@ -4,14 +4,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.tallystick.archive.feed.RecordedStream;
 import org.tallystick.client.EventHandler;
-import org.tallystick.client.EventStreamReader;
 
 /** A reader of the event stream, live or from a folder. Polling returns the work done. */
 public record EventSource(IntSupplier poll, BooleanSupplier isIdleAtEnd, Runnable closing) implements AutoCloseable {
-    public static EventSource of(EventStreamReader reader) {
-        return new EventSource(reader::poll, reader::isCaughtUp, reader::close);
-    }
-
     public static EventSource of(RecordedStream stream, EventHandler handler) {
         RecordedStream.Reader reader = stream.read(handler);
         return new EventSource(
