@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -35,7 +36,7 @@ import javassist.NotFoundException;
  * of its user docs, and the source of its examples.
  *
  * <p>A member is taught if its type is, and its name occurs in an example, a Java block or a code span. A constructor must follow
- * {@code new}. A type is taught if its name occurs there, if a taught type extends it, or if a taught member takes or returns it.
+ * {@code new}. A type is taught if its name occurs there, if a taught type extends it, or if a taught member hands it to a program.
  */
 public final class ApiCheck {
     private static final String ROOT = "org.tallystick.";
@@ -120,9 +121,10 @@ public final class ApiCheck {
         met.add(type.getClassFile2().getSuperclass());
         Stream.<CtMember>concat(Stream.of(type.getDeclaredFields()), Stream.of(type.getDeclaredBehaviors()))
                 .filter(this::isTaught)
-                .flatMap(member -> TYPE_IN_SIGNATURE
-                        .matcher(member.getSignature() + member.getGenericSignature())
-                        .results())
+                .map(member -> Objects.requireNonNullElse(member.getGenericSignature(), member.getSignature()))
+                // A program receives results, and the arguments of the interfaces that it implements.
+                .map(signature -> type.isInterface() ? signature : signature.substring(signature.indexOf(')') + 1))
+                .flatMap(signature -> TYPE_IN_SIGNATURE.matcher(signature).results())
                 .forEach(found -> met.add(found.group(1).replace('/', '.')));
         for (String other : met) {
             teach(other);
