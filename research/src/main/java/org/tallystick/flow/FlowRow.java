@@ -9,12 +9,9 @@ import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.OrdType;
-import org.tallystick.codecs.types.PegType;
-import org.tallystick.codecs.types.SelfTradePrevention;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TimeInForce;
 import org.tallystick.codecs.types.TradingPhase;
-import org.tallystick.codecs.types.TrailUnit;
 
 /**
  * One row of a flow, filled anew for each. Values are the wire's: a row becomes a command by copying fields.
@@ -96,16 +93,6 @@ public final class FlowRow implements Cloneable {
     /** Bits of the wire's OrderFlags. */
     public int flags;
 
-    // Terms that get and set reach too. An empty one is ABSENT or NULL_VAL.
-    public long expireNs;
-    public long minQty;
-    public long trailOffset;
-    public long pegOffset;
-    public long selfTradeGroup;
-    public TrailUnit trailUnit;
-    public PegType pegType;
-    public SelfTradePrevention selfTrade;
-
     /** Text id of the order, or empty. */
     public String clOrdText;
 
@@ -115,10 +102,10 @@ public final class FlowRow implements Cloneable {
     /** A copy of the row before in the same message, or null. So the last row has the whole message. */
     public FlowRow linked;
 
-    /** The values of the other {@link FlowColumn#TERMS}; null until the row first has one, since most rows never do. */
+    /** The values of the {@link FlowColumn#TERMS}; null until the row first has one, since most rows never do. */
     private long[] terms;
 
-    /** A bit for each of those that is filled in. */
+    /** A bit for each term that is filled in. */
     private long statedTerms;
 
     public FlowRow() {
@@ -160,14 +147,6 @@ public final class FlowRow implements Cloneable {
     }
 
     private void clearExtended() {
-        expireNs = ABSENT;
-        minQty = ABSENT;
-        trailOffset = ABSENT;
-        pegOffset = ABSENT;
-        selfTradeGroup = ABSENT;
-        trailUnit = TrailUnit.NULL_VAL;
-        pegType = PegType.NULL_VAL;
-        selfTrade = SelfTradePrevention.NULL_VAL;
         statedTerms = 0;
         command = null;
         participants = List.of();
@@ -180,53 +159,16 @@ public final class FlowRow implements Cloneable {
 
     /** Whether it has a term, a text id, a contingency, a command or a detail. */
     public boolean isExtended() {
-        return hasTerms() || !clOrdText.isEmpty() || contingency != null || command != null || detail != null;
-    }
-
-    private boolean hasTerms() {
-        return statedTerms != 0
-                || expireNs != ABSENT
-                || minQty != ABSENT
-                || trailOffset != ABSENT
-                || pegOffset != ABSENT
-                || selfTradeGroup != ABSENT
-                || trailUnit != TrailUnit.NULL_VAL
-                || pegType != PegType.NULL_VAL
-                || selfTrade != SelfTradePrevention.NULL_VAL;
+        return statedTerms != 0 || !clOrdText.isEmpty() || contingency != null || command != null || detail != null;
     }
 
     /** The value of one of the {@link FlowColumn#TERMS}, or {@link #ABSENT}. That of an enumeration is its {@code value()}. */
     public long get(FlowColumn term) {
-        return switch (term) {
-            case EXPIRE_NS -> expireNs;
-            case MIN_QTY -> minQty;
-            case TRAIL_OFFSET -> trailOffset;
-            case PEG_OFFSET -> pegOffset;
-            case SELF_TRADE_GROUP -> selfTradeGroup;
-            case TRAIL_UNIT -> trailUnit == TrailUnit.NULL_VAL ? ABSENT : trailUnit.value();
-            case PEG_TYPE -> pegType == PegType.NULL_VAL ? ABSENT : pegType.value();
-            case SELF_TRADE -> selfTrade == SelfTradePrevention.NULL_VAL ? ABSENT : selfTrade.value();
-            default -> (statedTerms >>> term.termIndex() & 1) == 0 ? ABSENT : terms[term.termIndex()];
-        };
+        return (statedTerms >>> term.termIndex() & 1) == 0 ? ABSENT : terms[term.termIndex()];
     }
 
     /** Fills in one of the {@link FlowColumn#TERMS}; {@link #ABSENT} empties it. */
     public void set(FlowColumn term, long value) {
-        switch (term) {
-            case EXPIRE_NS -> expireNs = value;
-            case MIN_QTY -> minQty = value;
-            case TRAIL_OFFSET -> trailOffset = value;
-            case PEG_OFFSET -> pegOffset = value;
-            case SELF_TRADE_GROUP -> selfTradeGroup = value;
-            case TRAIL_UNIT -> trailUnit = value == ABSENT ? TrailUnit.NULL_VAL : TrailUnit.get((short) value);
-            case PEG_TYPE -> pegType = value == ABSENT ? PegType.NULL_VAL : PegType.get((short) value);
-            case SELF_TRADE ->
-                selfTrade = value == ABSENT ? SelfTradePrevention.NULL_VAL : SelfTradePrevention.get((short) value);
-            default -> setOther(term, value);
-        }
-    }
-
-    private void setOther(FlowColumn term, long value) {
         int index = Objects.checkIndex(term.termIndex(), Math.min(FlowColumn.TERMS.size(), Long.SIZE));
         if (value == ABSENT) {
             statedTerms &= ~(1L << index);
@@ -241,9 +183,9 @@ public final class FlowRow implements Cloneable {
 
     /** The first term that is {@link #TOO_MANY_DECIMALS}, or null. */
     public FlowColumn termWithTooManyDecimals() {
-        int count = hasTerms() ? FlowColumn.TERMS.size() : 0;
-        for (int index = 0; index < count; index++) {
-            if (get(FlowColumn.TERMS.get(index)) == TOO_MANY_DECIMALS) {
+        for (long left = statedTerms; left != 0; left &= left - 1) {
+            int index = Long.numberOfTrailingZeros(left);
+            if (terms[index] == TOO_MANY_DECIMALS) {
                 return FlowColumn.TERMS.get(index);
             }
         }

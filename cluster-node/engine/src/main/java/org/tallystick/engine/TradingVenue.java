@@ -50,17 +50,6 @@ public record TradingVenue(
         Alerts alerts,
         RequestWindow requests,
         PaymentReferences references) {
-    private static PaymentReferences references(
-            Genesis genesis, Participants participants, Exchange exchange, PaymentReferences.Listener listener) {
-        PaymentReferences references = new PaymentReferences(
-                MessageLimits.MAX_REFERENCE_RANGES,
-                exchange.quotas(),
-                id -> participants.hasRole(id, Participant.OPERATOR),
-                listener);
-        references.follow(genesis.rules());
-        return references;
-    }
-
     static TradingVenue of(
             Genesis genesis,
             Connections connections,
@@ -106,7 +95,12 @@ public record TradingVenue(
                 MessageLimits.MAX_REQUEST_KEYS,
                 MessageLimits.REQUEST_KEY_WINDOW_NS,
                 indexSeed);
-        PaymentReferences references = references(genesis, participants, exchange, events::referencesForgotten);
+        PaymentReferences references = new PaymentReferences(
+                MessageLimits.MAX_REFERENCE_RANGES,
+                exchange.quotas(),
+                id -> participants.hasRole(id, Participant.OPERATOR),
+                events::referencesForgotten);
+        references.follow(genesis.rules());
         return new TradingVenue(genesis, participants, accounts, sessions, exchange, alerts, requests, references)
                 .under(genesis);
     }

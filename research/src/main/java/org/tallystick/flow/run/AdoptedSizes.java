@@ -91,8 +91,9 @@ final class AdoptedSizes {
         }
 
         private boolean fitsAttributes(FlowRow row) {
-            return isSameDistance(row.pegOffset)
-                    && (row.trailUnit == TrailUnit.BASIS_POINTS || isSameDistance(row.trailOffset))
+            return isSameDistance(row.get(FlowColumn.PEG_OFFSET))
+                    && (row.get(FlowColumn.TRAIL_UNIT) == TrailUnit.BASIS_POINTS.value()
+                            || isSameDistance(row.get(FlowColumn.TRAIL_OFFSET)))
                     && FlowColumn.TERMS.stream()
                             .allMatch(column -> fits(column.term().kind(), row.get(column)));
         }
