@@ -156,6 +156,16 @@ public final class LedgerReplica implements LedgerView, EventHandler {
     }
 
     /**
+     * Writes a snapshot of the whole ledger, except definitions and freezes. Call this between transactions.
+     *
+     * @param out receives the bytes for {@link #restore}
+     * @throws IOException if writing fails
+     */
+    public void save(DataOutput out) throws IOException {
+        save(out, 0);
+    }
+
+    /**
      * Writes a snapshot of what a participant may see: the participant's accounts and fee rates, and the mark prices.
      * Call this between transactions.
      *

@@ -26,6 +26,16 @@ public final class Statement implements EventHandler {
     private long timeNs;
 
     /**
+     * Creates a statement for a stream that is read from the first event.
+     *
+     * @param accountId the account to report on
+     * @param entries   receives the entries, oldest first
+     */
+    public Statement(int accountId, Consumer<StatementEntry> entries) {
+        this(accountId, List.of(), entries);
+    }
+
+    /**
      * Creates a statement for a stream that is read from a later event than the first.
      *
      * @param accountId the account to report on
