@@ -60,7 +60,7 @@ public final class CsvRows implements AutoCloseable {
     /** The names of a table's columns, found by some of those that are known; empty if none of its first rows has them. */
     public static List<String> headerOf(Path path, List<String> known) throws IOException {
         try (CsvRows rows = open(path)) {
-            TableStart start = TableStart.withNames(rows.rows.head, 0, rows.rows.headLength, known);
+            TableStart start = TableStart.withNames(rows.rows.buffer, 0, rows.rows.limit, known);
             return start == null ? List.of() : start.names();
         }
     }
@@ -123,7 +123,7 @@ public final class CsvRows implements AutoCloseable {
     /** Finds the row that names the columns, and passes over columns that are not wanted. */
     public void readHeaderWith(List<String> wanted, List<String> required) throws FlowFormatException {
         columns = wanted;
-        start = TableStart.withNames(rows.head, 0, rows.headLength, wanted);
+        start = TableStart.withNames(rows.buffer, 0, rows.limit, wanted);
         String needs = "it must name the columns " + String.join(", ", required);
         if (start == null) {
             throw headerFault(withoutNames(firstLine(), wanted) + needs);
@@ -188,7 +188,7 @@ public final class CsvRows implements AutoCloseable {
     }
 
     private String firstLine() {
-        return Utf8.text(rows.head, 0, Math.min(rows.headLength, RowSplitter.MAX_ROW_LENGTH))
+        return Utf8.text(rows.buffer, 0, Math.min(rows.limit, RowSplitter.MAX_ROW_LENGTH))
                 .lines()
                 .filter(text -> !text.isBlank())
                 .findFirst()
@@ -205,11 +205,11 @@ public final class CsvRows implements AutoCloseable {
      * there all the same may name them in another order.
      */
     public int withoutHeader(IntFunction<List<String>> columnsOf) throws FlowFormatException {
-        start = TableStart.withNumbers(rows.head, 0, rows.headLength);
+        start = TableStart.withNumbers(rows.buffer, 0, rows.limit);
         if (start == null && !firstLine().isEmpty()) {
             throw fault(FlowFormatException.shown(firstLine()) + " is not a row of numbers");
         }
-        start = start == null ? new TableStart(',', null, 0, rows.headLength, 0) : start;
+        start = start == null ? new TableStart(',', null, 0, rows.limit, 0) : start;
         int skipped = start.hasIndex() ? 1 : 0;
         int fields = Math.max(0, start.fields() - skipped);
         columns = columnsOf.apply(fields);
@@ -231,8 +231,9 @@ public final class CsvRows implements AutoCloseable {
 
     /** Empty fields at the end of the first row of data; to be asked before that is read. */
     public int emptyAtEnd() {
-        int end = Math.min(rows.headLength, start.end() + RowSplitter.MAX_ROW_LENGTH);
-        String line = Utf8.text(rows.head, start.end(), end).lines().findFirst().orElse("");
+        int end = Math.min(rows.limit, start.end() + RowSplitter.MAX_ROW_LENGTH);
+        String line =
+                Utf8.text(rows.buffer, start.end(), end).lines().findFirst().orElse("");
         List<String> fields = new ArrayList<>(TableLine.fields(line, start.separator()));
         Collections.reverse(fields);
         return (int) fields.stream().takeWhile(String::isEmpty).count();
@@ -254,7 +255,7 @@ public final class CsvRows implements AutoCloseable {
 
     private void begin(boolean hasNames, String expectedFields) {
         rows.begin(start, hasNames, columnOfField, columns.size(), expectedFields);
-        numbers = NumberForm.of(rows.head, start.end(), rows.headLength, start.separator());
+        numbers = NumberForm.of(rows.buffer, start.end(), rows.limit, start.separator());
         isPointDecimal = numbers == NumberForm.POINT || numbers == NumberForm.UNKNOWN && start.separator() == ',';
     }
 

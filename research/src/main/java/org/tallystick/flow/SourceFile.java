@@ -95,7 +95,7 @@ public final class SourceFile implements AutoCloseable {
     }
 
     /**
-     * Reads up to so many bytes. Fewer come only at the end of the file, or where it can be read
+     * Reads up to so many bytes. Fewer come only at the end of the file, which {@link #isAtEnd} tells, or where it can be read
      * no further, which {@link #ended} tells.
      */
     int readOn(byte[] buffer, int from, int count) {
@@ -111,6 +111,10 @@ public final class SourceFile implements AutoCloseable {
         }
         unpacked += done;
         return done;
+    }
+
+    boolean isAtEnd() {
+        return isAtEnd;
     }
 
     /** Why the file can be read no further, and where that is; null if it can. */
