@@ -69,13 +69,8 @@ public final class TextInput extends InputStream {
             return StandardCharsets.UTF_8;
         }
         String name = UniversalDetector.detectCharset(new ByteArrayInputStream(sample));
-        // The detector counts the no-break space of Windows-1252 as ASCII.
-        if (name == null || "US-ASCII".equals(name)) {
-            return Charset.forName("windows-1252");
-        }
-        if (!name.matches("UTF-.*|WINDOWS-125[12]|GB18030|BIG5|SHIFT_JIS|EUC-KR")) {
-            throw new CharConversionException(
-                    "is not UTF-8, and its encoding is uncertain (perhaps " + name + ")" + REMEDY);
+        if (name == null || !name.matches("UTF-.*|WINDOWS-125[12]|GB18030|BIG5|SHIFT_JIS|EUC-KR")) {
+            throw new CharConversionException("is not UTF-8, and its encoding cannot be told" + REMEDY);
         }
         return Charset.forName(name);
     }

@@ -34,8 +34,7 @@ final class TextInputTest {
         "UTF-8, Telefónica, 50",
         "UTF-8, a\uD83D\uDE00, 30000",
         "windows-1252, Zürich, 1",
-        "windows-1252, Straße, 50",
-        "windows-1252, 1\u00A0810, 1",
+        "windows-1252, Société Générale, 50",
         "windows-1251, Газпром, 1",
         "Shift_JIS, トヨタ自動車, 5",
         "GBK, 贵州茅台, 5"
@@ -58,7 +57,8 @@ final class TextInputTest {
     void shouldRejectWhatItCannotDecode() throws IOException {
         assertRejected("UTF-16 without a byte-order mark", ASCII.getBytes(StandardCharsets.UTF_16LE));
         assertRejected("UTF-16 without a byte-order mark", ASCII.getBytes(StandardCharsets.UTF_16BE));
-        assertRejected("perhaps ISO-8859-7", "ABC,größe\n".repeat(5).getBytes("windows-1252"));
+        assertRejected("cannot be told", "ABC,größe\n".repeat(5).getBytes("windows-1252"));
+        assertRejected("cannot be told", "ABC,平安银行\n".getBytes("GBK"));
 
         byte[] mixed = ("Zürich\n" + ASCII).getBytes(StandardCharsets.UTF_8);
         mixed[mixed.length - 2] = (byte) 0xFC;
