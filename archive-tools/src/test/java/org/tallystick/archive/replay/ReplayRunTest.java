@@ -20,6 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.archive.internal.JoinedSource;
 import org.tallystick.archive.replay.ReplayDifference.Kind;
 import org.tallystick.archive.scenario.ProtectedDay;
 import org.tallystick.archive.scenario.Scenario;
@@ -474,6 +475,20 @@ class ReplayRunTest {
             assertTrue(result.record().framesBefore() > 100);
             assertEquals(result.end().eventPosition(), result.record().end());
             assertTrue(result.record().events() < result.end().eventSeq());
+        }
+    }
+
+    @Test
+    void shouldComparePurgedEventsWithThoseOfABackup() throws IOException {
+        try (NodeFolder node = NodeFolder.open(stored.path)) {
+            long at = StoredRecording.find(
+                    node.events(), data -> frame(data).header().firstSeq() > 500);
+            NodeSource joined = new JoinedSource(node, new PurgedNode(node, 0, at));
+
+            ReplayResult result = new ReplayRun(joined, ReplayPlan.all(), JobProgress.NONE).run();
+
+            assertTrue(result.isGood(), () -> result.doubts().toString());
+            assertEquals(run(ReplayPlan.all()).record(), result.record());
         }
     }
 
