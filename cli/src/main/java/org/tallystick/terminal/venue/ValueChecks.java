@@ -9,13 +9,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import org.tallystick.base.Failures;
-import org.tallystick.gateway.common.Tls;
+import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.terminal.console.CommandTree;
-import org.tallystick.terminal.web.BinaryCommand;
-import org.tallystick.terminal.web.FixCommand;
-import org.tallystick.terminal.web.GatewayCommand;
+import org.tallystick.terminal.web.ServerCommand;
 import org.tallystick.venue.ConfFile;
 import org.tallystick.venue.ForeignSyntax;
 import org.tallystick.venue.Part;
@@ -104,16 +101,12 @@ final class ValueChecks {
         try {
             ParseResult parsed = command.parseArgs(words.toArray(String[]::new));
             Path store = parsed.matchedOptionValue("--tls-keystore", null);
-            SSLContext tls = store == null
+            ServerCertificate tls = store == null
                     ? null
-                    : Tls.readKeyStore(
+                    : new ServerCertificate(
                             venue.folder.resolve(store), secrets.getOrDefault(VenueSecrets.TLS_PASSWORD, ""));
-            if (command.getCommand() instanceof GatewayCommand gateway) {
+            if (command.getCommand() instanceof ServerCommand gateway) {
                 gateway.checkOptions(tls);
-            } else if (command.getCommand() instanceof FixCommand gateway) {
-                gateway.checkOptions(tls);
-            } else if (command.getCommand() instanceof BinaryCommand gateway) {
-                gateway.checkOptions(tls != null);
             }
         } catch (ParameterException e) {
             throw conf.wrong(

@@ -3,13 +3,7 @@ package org.tallystick.terminal.web;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.ExchangeEndpoint;
@@ -25,11 +19,9 @@ import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.Tls;
 import org.tallystick.node.status.LeaderProbe;
 import org.tallystick.terminal.console.ClusterWait;
-import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.MetricsPages;
 import org.tallystick.terminal.console.SlowCheck;
-import org.tallystick.terminal.console.TallyCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -52,14 +44,9 @@ import picocli.CommandLine.Option;
             "3:it ran out of heap, by default 1 GB; -J-Xmx gives it more",
             "130:stopped by Ctrl-C"
         })
-public final class BinaryCommand extends TallyCommand {
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
-
+public final class BinaryCommand extends ServerCommand {
     /** The counters of its media driver suffice for so many. */
     private static final int MOST_CLIENTS = 2000;
-
-    @Mixin
-    private final ConnectionOptions connection = ConnectionOptions.direct();
 
     @Mixin
     private GatewayOptions server;
@@ -73,51 +60,47 @@ public final class BinaryCommand extends TallyCommand {
     @Mixin
     private MetricsPages pages;
 
-    private final CountDownLatch stop = new CountDownLatch(1);
+    private InetSocketAddress address;
 
     @Override
     public Integer call() throws Exception {
         ServerCertificate given = server.certificate();
-        InetSocketAddress address = checkOptions(given != null);
-        try (MetricsPages open = pages.uses(given == null && !server.allowsPlain() ? server.folder(connection) : null)
-                .open()) {
-            if (open.isGiven()) {
-                say("Metrics      %s", open.url());
-            }
-            return untilCtrlC(
-                    stop::countDown,
-                    STOP_TIMEOUT,
-                    () -> open.retryingWrites(() -> stop.getCount() == 0, this::log, () -> connect(address, given)));
-        }
+        checkOptions(given);
+        pages.uses(given == null && !server.allowsPlain() ? server.folder(connection) : null);
+        return run(
+                pages,
+                "Metrics      ",
+                STOP_TIMEOUT,
+                () -> pages.retryingWrites(stop::isDone, this::log, () -> connect(given)));
     }
 
-    /** Rejects wrong options without starting anything, and returns where it would listen. */
-    public InetSocketAddress checkOptions(boolean hasKeyStore) {
+    @Override
+    public void checkOptions(ServerCertificate certificate) {
         check(
                 maxClients >= 1 && maxClients <= MOST_CLIENTS,
                 "--max-clients " + maxClients + ": expected 1 to " + MOST_CLIENTS);
         check(
                 !connection.words().contains("--key") && !connection.words().contains("--as"),
                 "A binary gateway has no key or participant, because each client proves its own: leave out --key and --as");
-        InetSocketAddress address = new InetSocketAddress(server.host(), server.port(BinaryConfig.PORT));
+        address = new InetSocketAddress(server.host(), server.port(BinaryConfig.PORT));
         check(!address.isUnresolved(), "--listen: the host " + server.host() + " is not known");
-        return checked("", () -> {
+        checked("", () -> {
             Tls.requireBeyondLoopback(
                     server.host(),
                     address.getAddress().isLoopbackAddress(),
-                    hasKeyStore || server.allowsPlain(),
+                    certificate != null || server.allowsPlain(),
                     "--allow-plain",
                     "orders");
             return address;
         });
     }
 
-    private int connect(InetSocketAddress address, ServerCertificate given) throws IOException, InterruptedException {
-        ClusterWait wait = new ClusterWait(() -> stop.getCount() == 0, pages::notReady, this::log);
+    private int connect(ServerCertificate given) throws IOException, InterruptedException {
+        ClusterWait wait = new ClusterWait(stop::isDone, pages::notReady, this::log);
         if (connection.isSharded()) {
             try (RemoteShards shards =
                     connection.openShards(way -> way.key(null).driven())) {
-                serve(shards.all().stream().map(Shard::exchange).toList(), address, orDevelopment(given));
+                serve(shards.all().stream().map(Shard::exchange).toList(), orDevelopment(given));
             }
         } else {
             // Somebody who names a stopped cluster of this machine has forgotten to start it. A supervisor has not.
@@ -128,7 +111,7 @@ public final class BinaryCommand extends TallyCommand {
                 if (refusal != null && refusal.reason() == RejectReason.WRONG_SHARD) {
                     throw refusal;
                 }
-                serve(List.of(exchange), address, certificate);
+                serve(List.of(exchange), certificate);
             }
         }
         say("The gateway has stopped. Its sessions can continue at any other.");
@@ -150,8 +133,7 @@ public final class BinaryCommand extends TallyCommand {
         return certificate;
     }
 
-    private void serve(List<ExchangeEndpoint> exchanges, InetSocketAddress address, ServerCertificate certificate)
-            throws InterruptedException {
+    private void serve(List<ExchangeEndpoint> exchanges, ServerCertificate certificate) throws InterruptedException {
         Path folder = server.folder(connection);
         if (folder != null) {
             exchanges.forEach(exchange -> exchange.takeovers().keepIn(folder, this::log));
@@ -164,18 +146,12 @@ public final class BinaryCommand extends TallyCommand {
             pages.liveness(gateway::stall);
             say("Binary       %s", gateway.url());
             say("Ctrl-C stops the gateway.");
-            while (!stop.await(1, TimeUnit.SECONDS)) {
-                // Throws what has stopped the gateway.
-                gateway.ended().getNow(null);
+            awaitEnd(gateway.ended(), () -> {
                 // It must see a takeover even if nobody logs on, or asks whether it is ready.
                 lacksLeaders.get();
-                if (certificate != null) {
-                    certificate.watch(this::log);
-                }
-            }
+                watch(certificate);
+            });
             pages.notReady("it is stopping");
-        } catch (CompletionException e) {
-            throw new IllegalStateException(e.getCause().getMessage(), e);
         }
     }
 
@@ -191,9 +167,5 @@ public final class BinaryCommand extends TallyCommand {
         // A probe trusts silence only after it has reached a member.
         check.get();
         return check;
-    }
-
-    private void log(String notice) {
-        warn(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + notice);
     }
 }

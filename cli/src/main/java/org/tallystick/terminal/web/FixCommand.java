@@ -3,16 +3,8 @@ package org.tallystick.terminal.web;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
-import javax.net.ssl.SSLContext;
 import org.tallystick.base.OwnerOnly;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.gateway.common.ServerCertificate;
@@ -23,7 +15,6 @@ import org.tallystick.gateway.fix.message.FixDictionary;
 import org.tallystick.gateway.fix.message.FixFields;
 import org.tallystick.gateway.fix.session.ScheduleOptions;
 import org.tallystick.terminal.console.ClusterWait;
-import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.MetricsPages;
 import org.tallystick.terminal.console.TallyCommand;
@@ -48,12 +39,7 @@ import picocli.CommandLine.Option;
             "3:it ran out of heap, by default 3 GB; -J-Xmx gives it more",
             "130:stopped by Ctrl-C"
         })
-public final class FixCommand extends TallyCommand {
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
-
-    @Mixin
-    private final ConnectionOptions connection = ConnectionOptions.direct();
-
+public final class FixCommand extends ServerCommand {
     @Mixin
     private GatewayOptions server;
 
@@ -81,7 +67,7 @@ public final class FixCommand extends TallyCommand {
     @Mixin
     private MetricsPages pages;
 
-    private final CompletableFuture<Void> stop = new CompletableFuture<>();
+    private InetSocketAddress address;
 
     /** {@code tally fix dictionary}. */
     @Command(
@@ -99,39 +85,32 @@ public final class FixCommand extends TallyCommand {
     @Override
     public Integer call() throws Exception {
         ServerCertificate certificate = server.certificate();
-        InetSocketAddress address = checkOptions(certificate == null ? null : certificate.context());
+        checkOptions(certificate);
         Path logFile = logFile(server.folder(connection), address.getPort());
         pages.uses(logFile == null ? null : logFile.toAbsolutePath().getParent())
                 .shows(certificate);
-        try (MetricsPages open = pages.open()) {
-            if (open.isGiven()) {
-                say("Metrics      %s", open.url());
-            }
-            return untilCtrlC(
-                    () -> stop.complete(null),
-                    STOP_TIMEOUT,
-                    () -> open.retryingWrites(stop::isDone, this::warn, () -> serve(address, certificate)));
-        }
+        return run(
+                pages,
+                "Metrics      ",
+                STOP_TIMEOUT,
+                () -> pages.retryingWrites(stop::isDone, this::log, () -> serve(certificate, logFile)));
     }
 
-    /** Rejects wrong options without starting anything, and returns where it would listen. The context may be null. */
-    public InetSocketAddress checkOptions(SSLContext tls) {
+    @Override
+    public void checkOptions(ServerCertificate certificate) {
         checked("", () -> ScheduleOptions.parse(schedules));
-        InetSocketAddress address = new InetSocketAddress(server.host(), server.port(FixConfig.PORT));
-        return checked("", () -> FixConfig.checked(address, tls != null || server.allowsPlain(), maxSessions));
+        address = new InetSocketAddress(server.host(), server.port(FixConfig.PORT));
+        checked("", () -> FixConfig.checked(address, certificate != null || server.allowsPlain(), maxSessions));
     }
 
-    private int serve(InetSocketAddress address, ServerCertificate certificate) throws IOException {
-        SSLContext tls = certificate == null ? null : certificate.context();
+    private int serve(ServerCertificate tls, Path logFile) throws IOException, InterruptedException {
         // Somebody who names a stopped cluster of this machine has forgotten to start it. A supervisor has not.
         RemoteExchange.Builder way = pages.isGiven() ? connection.patientBuilder() : connection.builder();
-        Consumer<String> log = notice -> warn(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + notice);
-        ClusterWait wait = new ClusterWait(stop::isDone, pages::notReady, log);
+        ClusterWait wait = new ClusterWait(stop::isDone, pages::notReady, this::log);
         Path folder = server.folder(connection);
-        Path logFile = logFile(folder, address.getPort());
         try (RemoteExchange exchange = wait.untilRouted(way::open)) {
             if (folder != null) {
-                exchange.takeovers().keepIn(OwnerOnly.claimDirectory(folder), log);
+                exchange.takeovers().keepIn(OwnerOnly.claimDirectory(folder), this::log);
             }
             wait.awaitLeader(exchange);
             connection.ensureGenesis(exchange);
@@ -144,12 +123,12 @@ public final class FixCommand extends TallyCommand {
                     server.allowsPlain(),
                     maxSessions,
                     logFile,
-                    log,
+                    this::log,
                     ScheduleOptions.parse(schedules));
             try (FixGateway gateway = FixGateway.launch(config);
                     TokenSync mover = folder == null
                             ? null
-                            : new TokenSync(folder, gateway.tokens(), participant -> true, gateway::send, log)) {
+                            : new TokenSync(folder, gateway.tokens(), participant -> true, gateway::send, this::log)) {
                 if (mover != null) {
                     mover.start();
                 }
@@ -165,25 +144,12 @@ public final class FixCommand extends TallyCommand {
                 say("Message log  %s", logFile == null ? "none" : logFile);
 
                 say("Ctrl-C stops the gateway.");
-                awaitEnd(gateway, certificate);
+                awaitEnd(gateway.ended(), () -> watch(tls));
                 pages.notReady("it is stopping");
             }
-        } catch (CompletionException e) {
-            throw new IllegalStateException(e.getCause().getMessage(), e);
         }
         say("The gateway has stopped. Its sessions can continue at any other.");
         return ExitCodes.DONE;
-    }
-
-    private void awaitEnd(FixGateway gateway, ServerCertificate certificate) {
-        CompletableFuture<?> end = CompletableFuture.anyOf(stop, gateway.ended());
-        Thread waiter = Thread.currentThread();
-        end.whenComplete((result, failure) -> LockSupport.unpark(waiter));
-        while (certificate != null && !end.isDone() && !waiter.isInterrupted()) {
-            gateway.watch(certificate);
-            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
-        }
-        end.join();
     }
 
     private Path logFile(Path folder, int port) {

@@ -5,13 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import javax.net.ssl.SSLContext;
+import java.util.concurrent.Callable;
 import org.agrona.IoUtil;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.store.RowStore;
@@ -28,13 +25,10 @@ import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.door.TrustedProxies;
 import org.tallystick.terminal.console.ClusterWait;
-import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.EngineTimeConverter;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.MetricsPages;
-import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.terminal.log.PurgedEventsOption;
-import org.tallystick.venue.VenueFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -61,12 +55,8 @@ import picocli.CommandLine.Option;
             "3:it ran out of heap, by default 4 GB; -J-Xmx gives it more",
             "130:stopped by Ctrl-C"
         })
-public final class GatewayCommand extends TallyCommand {
-    public static final String FOLDER = VenueFolder.GATEWAYS;
+public final class GatewayCommand extends ServerCommand {
     private static final int PORT = 8080;
-
-    @Mixin
-    private final ConnectionOptions connection = ConnectionOptions.direct();
 
     @Option(
             names = "--recorded",
@@ -183,17 +173,14 @@ public final class GatewayCommand extends TallyCommand {
     @Mixin
     private MetricsPages pages;
 
-    private final CompletableFuture<Void> stop = new CompletableFuture<>();
-    private SSLContext tls;
-    private ServerCertificate certificate;
+    private ServerCertificate tls;
     private Path data;
 
     @Override
     public Integer call() throws Exception {
         data = server.data();
         // Wrong options are told before anything is reached.
-        certificate = server.certificate();
-        checkOptions(certificate == null ? null : certificate.context());
+        checkOptions(server.certificate());
         if (cookieSecret != null) {
             Secrets.readCookieSecret(cookieSecret);
         }
@@ -208,39 +195,30 @@ public final class GatewayCommand extends TallyCommand {
         check(
                 restoredAtNs >= 0 && restoredAt.isBefore(Instant.now()),
                 "--restored-at " + restoredAt + ": expected a time between 1970 and now");
-        SealerOptions copies = sealers;
-        pages.warning(copies::warning);
-        try (copies;
-                MetricsPages open = pages.needs(recorded == null ? server.folder(connection) : data)
-                        .shows(certificate)
-                        .open()) {
-            if (open.isGiven()) {
-                say("Metrics       %s", open.url());
-            }
-            return untilCtrlC(
-                    () -> stop.complete(null),
-                    timeout.plusSeconds(10),
-                    recorded != null
-                            ? this::serveRecorded
-                            : () -> open.retryingWrites(
-                                    stop::isDone,
-                                    this::log,
-                                    connection.isSharded() ? this::serveShards : this::serveLive));
+        pages.needs(recorded == null ? server.folder(connection) : data)
+                .shows(tls)
+                .warning(sealers::warning);
+        Callable<Integer> live = () -> pages.retryingWrites(
+                stop::isDone, this::log, connection.isSharded() ? this::serveShards : this::serveLive);
+        try {
+            return run(pages, "Metrics       ", timeout.plusSeconds(10), recorded == null ? live : this::serveRecorded);
+        } finally {
+            sealers.close();
         }
     }
 
-    /** Rejects wrong options without starting anything. The TLS context is that of the key store, or null. */
-    public void checkOptions(SSLContext context) {
-        tls = context;
+    @Override
+    public void checkOptions(ServerCertificate certificate) {
+        tls = certificate;
         sealers.checkOptions(seal == null && recorded == null);
-        builder();
+        webServerConfig();
     }
 
-    private Gateway.Builder builder() {
-        return Gateway.builder(configure(GatewayConfig.ofRecorded(recorded, server.data())));
+    private GatewayConfig webServerConfig() {
+        return configure(GatewayConfig.ofRecorded(recorded, server.data()));
     }
 
-    private int serveLive() throws IOException {
+    private int serveLive() throws IOException, InterruptedException {
         RemoteExchange.Builder way = waits ? connection.patientBuilder() : connection.builder();
         boolean isPatient = waits || connection.shardFile() != null;
         check(data != null || connection.folder() != null, "--members needs --data, a folder for tokens and history");
@@ -256,7 +234,7 @@ public final class GatewayCommand extends TallyCommand {
         }
     }
 
-    private int serveShards() throws IOException {
+    private int serveShards() throws IOException, InterruptedException {
         check(
                 data != null || connection.folder() != null,
                 "--shard-file needs --data, a folder for the history of each shard");
@@ -295,7 +273,7 @@ public final class GatewayCommand extends TallyCommand {
     }
 
     private Gateway listen() {
-        Gateway gateway = builder().certificate(certificate).listen();
+        Gateway gateway = Gateway.listen(webServerConfig());
         gateway.restoredAt(Instant.EPOCH.plusNanos(restoredAtNs));
         pages.metrics(gateway::metrics);
         pages.readiness(gateway::obstacle);
@@ -303,7 +281,7 @@ public final class GatewayCommand extends TallyCommand {
         return gateway;
     }
 
-    private int serveLive(Gateway gateway, RemoteExchange exchange) throws IOException {
+    private int serveLive(Gateway gateway, RemoteExchange exchange) throws IOException, InterruptedException {
         sealers.checkShards(number -> number == Math.max(0, exchange.shard()));
         backup.verify(exchange, this::log);
         OwnerOnly.claimDirectory(server.folder(connection));
@@ -334,7 +312,7 @@ public final class GatewayCommand extends TallyCommand {
                 : connection.folder().resolve(SealFolder.NAME);
     }
 
-    private int serveRecorded() throws IOException {
+    private int serveRecorded() throws IOException, InterruptedException {
         check(!connection.isGiven(), "--recorded needs no cluster and no key");
         Path folder = data != null ? OwnerOnly.claimDirectory(data) : Files.createTempDirectory("tally-gateway-");
         try {
@@ -349,20 +327,18 @@ public final class GatewayCommand extends TallyCommand {
         }
     }
 
-    private int serve(Gateway gateway, GatewayConfig.Builder config, String logIn) {
+    private int serve(Gateway gateway, GatewayConfig.Builder config, String logIn) throws InterruptedException {
         return serve(gateway, () -> gateway.start(configure(config)), logIn);
     }
 
-    private int serve(Gateway gateway, Runnable start, String logIn) {
+    private int serve(Gateway gateway, Runnable start, String logIn) throws InterruptedException {
         try (gateway) {
             start.run();
             say(
                     "Trading page  %s/%nHTTP API      %1$s/api/v1/openapi.json%nLog in        %s%nCtrl-C stops the gateway.",
                     gateway.address(), logIn);
-            CompletableFuture.anyOf(stop, gateway.ended()).join();
+            awaitEnd(gateway.ended(), () -> {});
             pages.notReady("it is stopping");
-        } catch (CompletionException e) {
-            throw new IllegalStateException(e.getCause().getMessage(), e);
         }
         say("The gateway has stopped.%s", recorded == null ? " Orders stay in the market." : "");
         return ExitCodes.DONE;
@@ -390,9 +366,5 @@ public final class GatewayCommand extends TallyCommand {
                 .fundingIntervals(fundingIntervals)
                 .historyMemoryMb(historyMemoryMb)
                 .log(this::log);
-    }
-
-    private void log(String news) {
-        warn(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + news);
     }
 }

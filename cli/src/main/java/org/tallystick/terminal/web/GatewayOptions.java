@@ -6,6 +6,7 @@ import java.util.Objects;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ServerOptions;
+import org.tallystick.venue.VenueFolder;
 import picocli.CommandLine.Option;
 
 /** The options of the gateways that accept orders over TCP, with or without TLS. */
@@ -62,6 +63,6 @@ final class GatewayOptions extends ServerOptions {
     Path folder(ConnectionOptions connection) {
         return data() != null || connection.folder() == null
                 ? data()
-                : connection.folder().resolve(GatewayCommand.FOLDER);
+                : connection.folder().resolve(VenueFolder.GATEWAYS);
     }
 }

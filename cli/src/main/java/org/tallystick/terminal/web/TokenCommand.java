@@ -21,6 +21,7 @@ import org.tallystick.terminal.console.CommandGroup;
 import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.TallyCommand;
+import org.tallystick.venue.VenueFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -70,7 +71,7 @@ final class TokenCommand extends CommandGroup {
             return (connection.isSharded()
                             ? connection.folder()
                             : LocalCluster.open(connection.folder()).folder())
-                    .resolve(GatewayCommand.FOLDER);
+                    .resolve(VenueFolder.GATEWAYS);
         }
 
         /** Null for a folder alone, which may be that of another exchange than the environment names. */

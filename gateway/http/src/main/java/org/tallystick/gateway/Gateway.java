@@ -18,7 +18,6 @@ import org.eclipse.jetty.util.thread.Scheduler;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.Shard;
 import org.tallystick.gateway.common.Probes;
-import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.StreamLag;
 import org.tallystick.gateway.common.Worker;
 import org.tallystick.gateway.door.Allowances;
@@ -63,7 +62,7 @@ public final class Gateway implements AutoCloseable {
      * @throws IllegalStateException where the port is taken, or the exchange does not answer
      */
     public static Gateway launch(GatewayConfig config) {
-        return builder(config).launch();
+        return listen(config).start(config);
     }
 
     /**
@@ -72,48 +71,14 @@ public final class Gateway implements AutoCloseable {
      * @param config only what it says of the web server is read
      */
     public static Gateway listen(GatewayConfig config) {
-        return builder(config).listen();
-    }
-
-    /** {@return a builder for the settings that {@link GatewayConfig} does not hold} */
-    public static Builder builder(GatewayConfig config) {
-        return new Builder(config);
-    }
-
-    /** Starts a gateway with further settings. */
-    public static final class Builder {
-        private final GatewayConfig config;
-        private ServerCertificate certificate;
-
-        private Builder(GatewayConfig config) {
-            this.config = config;
-        }
-
-        /**
-         * {@return this} The gateway serves this certificate in place of the configuration's, reloads it every second, and is
-         * not ready while it is invalid. Null keeps the configuration's.
-         */
-        public Builder certificate(ServerCertificate reloaded) {
-            certificate = reloaded;
-            return this;
-        }
-
-        /** {@return a gateway as from {@link Gateway#launch}} */
-        public Gateway launch() {
-            return listen().start(config);
-        }
-
-        /** {@return a gateway as from {@link Gateway#listen}} */
-        public Gateway listen() {
-            Gateway gateway = new Gateway(config);
-            return gateway.orClose(() -> {
-                gateway.server = new WebServer(config, certificate);
-                gateway.server.probes.liveness(gateway::stall);
-                gateway.server.probes.require(() -> gateway.firstReason(MarketService::historyObstacle));
-                gateway.address = gateway.server.address();
-                gateway.server.start();
-            });
-        }
+        Gateway gateway = new Gateway(config);
+        return gateway.orClose(() -> {
+            gateway.server = new WebServer(config);
+            gateway.server.probes.liveness(gateway::stall);
+            gateway.server.probes.require(() -> gateway.firstReason(MarketService::historyObstacle));
+            gateway.address = gateway.server.address();
+            gateway.server.start();
+        });
     }
 
     /**

@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLContext;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.Tls;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.door.TrustedProxies;
@@ -28,7 +28,7 @@ import org.tallystick.gateway.socket.SocketLimits;
  * @param url            the address that users call; null where host and port say it
  * @param peers          other gateways, beside those found in the folder
  * @param cookieDomain   domain that has the hosts of all gateways; null for one host
- * @param tls            key and certificate; null for plain HTTP
+ * @param tls            key and certificate, reloaded every second; null for plain HTTP
  * @param allowPlain     whether plain HTTP may leave the machine
  * @param proxies        those whose headers tell the address of a client
  * @param rateLimit      requests a second of one key or token
@@ -56,7 +56,7 @@ public record GatewayConfig(
         URI url,
         List<URI> peers,
         String cookieDomain,
-        SSLContext tls,
+        ServerCertificate tls,
         boolean allowPlain,
         TrustedProxies proxies,
         int rateLimit,
@@ -93,7 +93,8 @@ public record GatewayConfig(
         require(rateLimit > 0, "--rate-limit " + rateLimit + ": expected 1 or more");
         require(maxConnections > 0, "--max-connections " + maxConnections + ": expected 1 or more");
         require(timeout.toMillis() > 0 && timeout.toSeconds() <= 60, "--answer-timeout: expected 1ms to 60s");
-        Tls.requireBeyondLoopback(host, Sites.isLoopback(host), tls != null || allowPlain, "--allow-plain-http");
+        Tls.requireBeyondLoopback(
+                host, Sites.isLoopback(host), tls != null || allowPlain, "--allow-plain-http", "API tokens");
         require(
                 url != null || !host.matches("[0.:\\[\\]]*"),
                 "listening on " + host + " needs --url, the gateway's public address");
@@ -136,7 +137,7 @@ public record GatewayConfig(
         private URI url;
         private List<URI> peers = List.of();
         private String cookieDomain;
-        private SSLContext tls;
+        private ServerCertificate tls;
         private boolean allowPlain;
         private TrustedProxies proxies = TrustedProxies.NONE;
         private int rateLimit = 2500;
@@ -185,7 +186,7 @@ public record GatewayConfig(
             return this;
         }
 
-        public Builder tls(SSLContext value) {
+        public Builder tls(ServerCertificate value) {
             tls = value;
             return this;
         }

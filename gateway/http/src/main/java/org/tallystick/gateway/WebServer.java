@@ -6,7 +6,6 @@ import java.net.URI;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
-import javax.net.ssl.SSLContext;
 import org.agrona.CloseHelper;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.UriCompliance;
@@ -45,7 +44,7 @@ final class WebServer implements AutoCloseable {
     private final GatewayConfig config;
     private final SslContextFactory.Server tls;
 
-    /** Null unless it is reloaded. */
+    /** Null for plain HTTP. */
     private final ServerCertificate certificate;
 
     /** By the first digit of the status. */
@@ -55,8 +54,8 @@ final class WebServer implements AutoCloseable {
 
     private volatile Request.Handler handler;
 
-    WebServer(GatewayConfig config, ServerCertificate certificate) {
-        this.certificate = certificate;
+    WebServer(GatewayConfig config) {
+        certificate = config.tls();
         this.config = config;
         QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 4);
         threads.setName("gateway-http");
@@ -73,10 +72,9 @@ final class WebServer implements AutoCloseable {
                 UriCompliance.Violation.SUSPICIOUS_PATH_CHARACTERS));
         // Else a token could be taken for the last one of its connection that differs only in case.
         http.setHeaderCacheCaseSensitive(true);
-        SSLContext context = certificate == null ? config.tls() : certificate.context();
-        tls = context == null ? null : new SslContextFactory.Server();
+        tls = certificate == null ? null : new SslContextFactory.Server();
         if (tls != null) {
-            tls.setSslContext(context);
+            tls.setSslContext(certificate.context());
             http.addCustomizer(new SecureRequestCustomizer(false));
         }
         http.addCustomizer(config.proxies());

@@ -17,7 +17,6 @@ import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.time.Clock;
 import java.time.Duration;
@@ -55,7 +54,7 @@ import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.types.ClockMode;
 import org.tallystick.embedded.EmbeddedConfig;
 import org.tallystick.embedded.EmbeddedExchange;
-import org.tallystick.gateway.common.Tls;
+import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.door.Sites;
 import org.tallystick.gateway.door.TrustedProxies;
@@ -379,7 +378,7 @@ class DoorTest {
     }
 
     @Test
-    void shouldRefuseAConfigurationThatLeavesLoopbackUnasked() throws GeneralSecurityException {
+    void shouldRefuseAConfigurationThatLeavesLoopbackUnasked(@TempDir Path folder) throws IOException {
         GatewayConfig.Builder config =
                 GatewayConfig.of(fixture.admin(), "OPERATOR", fixture.folder()).host("0.0.0.0");
         Supplier<String> refusal = () ->
@@ -388,7 +387,7 @@ class DoorTest {
         config.allowPlain(true);
         assertTrue(refusal.get().contains("--url"));
         config.url(Sites.origin("https://gw.invalid")).build();
-        config.allowPlain(false).tls(SSLContext.getDefault()).build();
+        config.allowPlain(false).tls(ServerCertificate.development(folder)).build();
         config.demoUsers(Map.of("ALICE", TokenStore.ROLES));
         assertTrue(refusal.get().contains("loopback only"));
     }
@@ -443,7 +442,7 @@ class DoorTest {
         trust.init(KeyStore.getInstance(file.toFile(), "secret".toCharArray()));
         SSLContext client = SSLContext.getInstance("TLS");
         client.init(null, trust.getTrustManagers(), null);
-        SSLContext server = Tls.readKeyStore(file, "secret");
+        ServerCertificate server = new ServerCertificate(file, "secret");
         try (Gateway gateway = fixture.start(config -> config.tls(server))) {
             HttpRequest logIn = HttpRequest.newBuilder(gateway.address().resolve("/api/v1/session"))
                     .header("Authorization", "Bearer " + fixture.token("ALICE"))

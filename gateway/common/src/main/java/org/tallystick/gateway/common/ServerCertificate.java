@@ -61,7 +61,11 @@ public final class ServerCertificate {
      * Only the server's own certificates, one for each key, decide validity. A chain may hold spare certificates that a
      * client does not use (RFC 8446, 4.4.2), and the server cannot know which.
      */
-    private record Loaded(SSLContext context, X509Certificate leaf, List<List<X509Certificate>> chains) {
+    private record Loaded(SSLContext context, List<List<X509Certificate>> chains) {
+        X509Certificate leaf() {
+            return chains.get(0).get(0);
+        }
+
         Stream<X509Certificate> own() {
             return chains.stream().map(chain -> chain.get(0));
         }
@@ -82,7 +86,7 @@ public final class ServerCertificate {
             return certificates
                     .map(X509Certificate::getNotAfter)
                     .min(Comparator.naturalOrder())
-                    .orElseGet(leaf::getNotAfter)
+                    .orElseThrow()
                     .toInstant();
         }
 
@@ -118,7 +122,7 @@ public final class ServerCertificate {
         }
 
         private String nameOf(X509Certificate one) {
-            return one.equals(leaf) ? "the certificate" : "the chain's certificate " + one.getSubjectX500Principal();
+            return one.equals(leaf()) ? "the certificate" : "the chain's certificate " + one.getSubjectX500Principal();
         }
     }
 
@@ -220,9 +224,12 @@ public final class ServerCertificate {
         }
         pending = null;
         KeyStore store = Tls.load(content, file, password);
-        SSLContext fresh = Tls.contextOf(store, file, password);
-        fresh.getServerSessionContext().setSessionCacheSize(CACHED_SESSIONS);
-        pending = new Loaded(fresh, Tls.leafOf(store, file), Tls.chainsOf(store, file, password));
+        try {
+            pending = new Loaded(Tls.contextOf(store, password), Tls.chainsOf(store, file, password));
+        } catch (GeneralSecurityException e) {
+            throw Tls.unreadable(file, e);
+        }
+        pending.context.getServerSessionContext().setSessionCacheSize(CACHED_SESSIONS);
         return true;
     }
 
@@ -286,7 +293,7 @@ public final class ServerCertificate {
     }
 
     public X509Certificate certificate() {
-        return served.leaf;
+        return served.leaf();
     }
 
     /** The certificate as clients are given it. */

@@ -2,7 +2,6 @@ package org.tallystick.gateway.common;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -22,43 +21,24 @@ import javax.net.ssl.SSLContext;
 public final class Tls {
     private Tls() {}
 
-    /** {@return a context with the key and certificate of a PKCS #12 file} */
-    public static SSLContext readKeyStore(Path keyStore, String secret) throws IOException {
-        KeyStore store = load(Files.readAllBytes(keyStore), keyStore, secret);
-        leafOf(store, keyStore);
-        chainsOf(store, keyStore, secret);
-        return contextOf(store, keyStore, secret);
-    }
-
-    /** The certificate of the private key. Without one, a server would start, and every handshake would fail. */
-    static X509Certificate leafOf(KeyStore store, Path file) throws IOException {
-        try {
-            for (String alias : Collections.list(store.aliases())) {
-                if (store.isKeyEntry(alias) && store.getCertificate(alias) instanceof X509Certificate leaf) {
-                    return leaf;
-                }
-            }
-        } catch (GeneralSecurityException e) {
-            throw unreadable(file, e);
-        }
-        throw new IOException(file + " has no encrypted private key with a certificate");
-    }
-
-    /** The chain of each key, which begins with the server's own certificate. Throws if a key does not belong to its certificate. */
-    static List<List<X509Certificate>> chainsOf(KeyStore store, Path file, String secret) throws IOException {
+    /**
+     * The chain of each key, which begins with the server's own certificate. Throws if there is no key, or a key does not
+     * belong to its certificate: a server would start, and every handshake would fail.
+     */
+    static List<List<X509Certificate>> chainsOf(KeyStore store, Path file, String secret)
+            throws IOException, GeneralSecurityException {
         List<List<X509Certificate>> all = new ArrayList<>();
-        try {
-            for (String alias : Collections.list(store.aliases())) {
-                Certificate[] chain = store.getCertificateChain(alias);
-                if (chain != null && store.getKey(alias, secret.toCharArray()) instanceof PrivateKey key) {
-                    if (!isPair(key, chain[0])) {
-                        throw new IOException("the key in " + file + " does not belong to its certificate");
-                    }
-                    all.add(Stream.of(chain).map(X509Certificate.class::cast).toList());
+        for (String alias : Collections.list(store.aliases())) {
+            Certificate[] chain = store.getCertificateChain(alias);
+            if (chain != null && store.getKey(alias, secret.toCharArray()) instanceof PrivateKey key) {
+                if (!isPair(key, chain[0])) {
+                    throw new IOException("the key in " + file + " does not belong to its certificate");
                 }
+                all.add(Stream.of(chain).map(X509Certificate.class::cast).toList());
             }
-        } catch (GeneralSecurityException e) {
-            throw unreadable(file, e);
+        }
+        if (all.isEmpty()) {
+            throw new IOException(file + " has no encrypted private key with a certificate");
         }
         return all;
     }
@@ -92,16 +72,12 @@ public final class Tls {
         }
     }
 
-    static SSLContext contextOf(KeyStore store, Path keyStore, String secret) throws IOException {
-        try {
-            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            keys.init(store, secret.toCharArray());
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys.getKeyManagers(), null, null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw unreadable(keyStore, e);
-        }
+    static SSLContext contextOf(KeyStore store, String secret) throws GeneralSecurityException {
+        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(store, secret.toCharArray());
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), null, null);
+        return context;
     }
 
     static IOException unreadable(Path keyStore, Exception cause) {
@@ -109,11 +85,6 @@ public final class Tls {
     }
 
     /** Rejects a listener beyond loopback, unless it has TLS or the operator has waived that with {@code waiver}. */
-    public static void requireBeyondLoopback(String host, boolean isLoopback, boolean hasTlsOrWaiver, String waiver) {
-        requireBeyondLoopback(host, isLoopback, hasTlsOrWaiver, waiver, "API tokens");
-    }
-
-    /** The same for a server that has other secrets than API tokens. */
     public static void requireBeyondLoopback(
             String host, boolean isLoopback, boolean hasTlsOrWaiver, String waiver, String secrets) {
         if (!isLoopback && !hasTlsOrWaiver) {

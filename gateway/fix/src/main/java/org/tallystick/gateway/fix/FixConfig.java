@@ -5,8 +5,8 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLContext;
 import org.tallystick.client.access.ExchangeEndpoint;
+import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.Tls;
 import org.tallystick.gateway.fix.session.ScheduleOptions;
 
@@ -15,7 +15,7 @@ import org.tallystick.gateway.fix.session.ScheduleOptions;
  *
  * @param principal the participant of its connection, which represents those of its clients
  * @param tokenFolder has API tokens and revocations beside those of the log; null for none
- * @param tls null for plain TCP
+ * @param tls each new connection gets its present certificate; null for plain TCP
  * @param allowsPlain whether it listens beyond loopback without TLS
  * @param messageLog null for none
  * @param log takes what an operator should know
@@ -25,7 +25,7 @@ public record FixConfig(
         String principal,
         Path tokenFolder,
         InetSocketAddress address,
-        SSLContext tls,
+        ServerCertificate tls,
         boolean allowsPlain,
         int maxSessions,
         Path messageLog,
@@ -47,7 +47,11 @@ public record FixConfig(
             throw new IllegalArgumentException("the host '" + address.getHostString() + "' is not known");
         }
         Tls.requireBeyondLoopback(
-                address.getHostString(), address.getAddress().isLoopbackAddress(), mayLeaveLoopback, "--allow-plain");
+                address.getHostString(),
+                address.getAddress().isLoopbackAddress(),
+                mayLeaveLoopback,
+                "--allow-plain",
+                "API tokens");
         if (maxSessions < 1) {
             throw new IllegalArgumentException("--max-sessions " + maxSessions + ": expected 1 or more");
         }

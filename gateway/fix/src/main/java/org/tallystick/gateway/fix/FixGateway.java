@@ -72,7 +72,6 @@ public final class FixGateway implements AutoCloseable {
     private String ending;
     private long workedNs = System.nanoTime();
     private volatile boolean isRunning = true;
-    private volatile ServerCertificate certificate;
 
     // For the probes.
     private CompletableFuture<?> question = CompletableFuture.completedFuture(null);
@@ -300,13 +299,6 @@ public final class FixGateway implements AutoCloseable {
         parts.forEach(CloseHelper::quietClose);
     }
 
-    /** With TLS: reloads the key store for new connections, and reports its expiry. Call it every second or so. */
-    public void watch(ServerCertificate shown) {
-        shown.watch(config.log());
-        acceptor.renew(shown.context());
-        certificate = shown;
-    }
-
     public InetSocketAddress address() {
         return address;
     }
@@ -320,7 +312,7 @@ public final class FixGateway implements AutoCloseable {
                         "lag_seconds",
                         "Duration of the last probe's round trip through the log, finished or not.",
                         (isAnswerDue ? System.nanoTime() - askedNs : roundTripNs) / 1e9);
-        return ServerCertificate.addTo(metrics, certificate).text();
+        return ServerCertificate.addTo(metrics, config.tls()).text();
     }
 
     private void post(Runnable task) {

@@ -15,6 +15,7 @@ import org.apache.mina.filter.ssl.SslFilter;
 import org.apache.mina.transport.socket.nio.NioSocketAcceptor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tallystick.gateway.common.ServerCertificate;
 
 /** Listens for clients. MINA's threads only move bytes and do TLS. */
 public final class FixAcceptor implements AutoCloseable {
@@ -28,10 +29,9 @@ public final class FixAcceptor implements AutoCloseable {
 
     private final NioSocketAcceptor acceptor;
     private final Queue<FixSocket> accepted = new ConcurrentLinkedQueue<>();
-    private volatile SSLContext context;
 
     /** TLS may be null. {@code wake} is called after anything has happened. */
-    public FixAcceptor(InetSocketAddress address, SSLContext tls, Runnable wake) throws IOException {
+    public FixAcceptor(InetSocketAddress address, ServerCertificate tls, Runnable wake) throws IOException {
         acceptor = new NioSocketAcceptor(Math.max(1, Runtime.getRuntime().availableProcessors() / 4));
         acceptor.setReuseAddress(true);
         acceptor.setBacklog(BACKLOG);
@@ -41,8 +41,7 @@ public final class FixAcceptor implements AutoCloseable {
         if (tls != null) {
             // JSSE has no such switch for one server. It reads this one at the first handshake of the process.
             System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
-            renew(tls);
-            acceptor.setFilterChainBuilder(chain -> chain.addLast("tls", filterOf(context)));
+            acceptor.setFilterChainBuilder(chain -> chain.addLast("tls", filterOf(tls.context())));
         }
         acceptor.setHandler(new Handler(wake));
         try {
@@ -54,11 +53,6 @@ public final class FixAcceptor implements AutoCloseable {
                     "cannot listen on " + address.getHostString() + ":" + address.getPort() + ": " + cause.getMessage(),
                     e);
         }
-    }
-
-    /** New connections get this certificate. */
-    public void renew(SSLContext tls) {
-        context = tls;
     }
 
     private static SslFilter filterOf(SSLContext tls) {

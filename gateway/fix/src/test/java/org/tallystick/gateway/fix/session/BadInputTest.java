@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.gateway.common.Tls;
+import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.fix.FixConfig;
 import org.tallystick.gateway.fix.FixFixture;
 import org.tallystick.gateway.fix.FixGateway;
@@ -62,12 +62,13 @@ class BadInputTest {
         venue = new FixFixture();
         plain = venue.start();
         tls = selfSigned(folder.resolve("tls.p12"));
+        ServerCertificate certificate = new ServerCertificate(folder.resolve("tls.p12"), "secret");
         secured = venue.start(config -> new FixConfig(
                 config.exchange(),
                 config.principal(),
                 config.tokenFolder(),
                 config.address(),
-                tls,
+                certificate,
                 false,
                 config.maxSessions(),
                 null,
@@ -177,7 +178,7 @@ class BadInputTest {
         }
         assertEquals(
                 file + " has no encrypted private key with a certificate",
-                assertThrows(IOException.class, () -> Tls.readKeyStore(file, "secret"))
+                assertThrows(IOException.class, () -> new ServerCertificate(file, "secret"))
                         .getMessage());
     }
 
