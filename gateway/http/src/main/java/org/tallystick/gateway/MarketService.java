@@ -150,7 +150,7 @@ final class MarketService implements AutoCloseable {
                 new NodeEvents(config.exchange()),
                 config.backup() == null ? null : RecordedStream.ofBackup(config.backup()),
                 news -> {});
-        served = new ServedHistory(folder, trail, config.log());
+        served = new ServedHistory(folder, trail, lag, config.log());
         link = own(new ExchangeLink(config, market, trail, otherHistory::complete, this::onFailure));
         StreamProbe probe = new StreamProbe(config.exchange(), record, () -> ended.isDone() || otherHistory.isDone());
         keeper = own(new MarketKeeper(
@@ -163,8 +163,7 @@ final class MarketService implements AutoCloseable {
         served.beginAt(state, keeper.generation(), probe);
         IdleStrategy idle = config.exchange().idleStrategy();
         lag.advance(market.seq(), 0);
-        own(LiveMarket.follow(
-                market, handler -> record.read(state, handler), idle, lag.after(served), this::onMarketFailure));
+        own(new LiveMarket(market, handler -> record.read(state, handler), idle, served, this::onMarketFailure));
         long newest = awaitNewest();
         await(
                 market.reached(newest),

@@ -15,6 +15,7 @@ import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.codecs.events.ExchangeRestoredDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.gateway.common.StreamLag;
 import org.tallystick.gateway.market.HistoryLoss;
 import org.tallystick.gateway.market.StreamProbe;
 
@@ -28,6 +29,7 @@ final class ServedHistory implements EventHandler {
     private final Path placeFile;
     private final Path lossFile;
     private final EventHandler next;
+    private final StreamLag lag;
     private final Consumer<String> log;
     private final long[] served;
     private HistoryLoss loss;
@@ -38,8 +40,9 @@ final class ServedHistory implements EventHandler {
     private boolean hasServedPlace;
     private boolean hasFailed;
 
-    /** To be made before the exchange is asked for its newest event. Passes every event on. */
-    ServedHistory(Path folder, EventHandler next, Consumer<String> log) {
+    /** To be made before the exchange is asked for its newest event. Passes every event on, and then advances the lag. */
+    ServedHistory(Path folder, EventHandler next, StreamLag lag, Consumer<String> log) {
+        this.lag = lag;
         this.next = next;
         this.log = log;
         placeFile = folder.resolve("last-event");
@@ -76,6 +79,7 @@ final class ServedHistory implements EventHandler {
         seq = header.firstSeq() + header.count() - 1;
         runningHash = header.runningHash();
         hasServedPlace |= seq == served[0] && runningHash == served[1];
+        lag.advance(seq, header.logTime());
     }
 
     /** Takes the place of the state that the gateway starts from. It will not read what was served before that. */

@@ -3,9 +3,6 @@ package org.tallystick.gateway.common;
 import java.time.Clock;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.agrona.DirectBuffer;
-import org.tallystick.client.EventHandler;
-import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.metrics.Metrics;
 
 /**
@@ -29,30 +26,6 @@ public final class StreamLag {
         if (timeNs > 0) {
             logTimeNs.lazySet(timeNs);
         }
-    }
-
-    /** {@return a handler that passes each transaction on, and then records it} */
-    public EventHandler after(EventHandler next) {
-        return new EventHandler() {
-            private long lastSeq;
-
-            @Override
-            public void onBegin(FrameHeaderDecoder header) {
-                next.onBegin(header);
-            }
-
-            @Override
-            public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
-                next.onEvent(seq, topic, templateId, buffer, offset, length);
-                lastSeq = seq;
-            }
-
-            @Override
-            public void onCommit(FrameHeaderDecoder header) {
-                next.onCommit(header);
-                advance(lastSeq, header.logTime());
-            }
-        };
     }
 
     public long eventSeq() {

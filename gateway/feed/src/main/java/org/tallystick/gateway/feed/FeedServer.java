@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
+import org.tallystick.base.Daemons;
 import org.tallystick.base.Pulse;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventStreamConfig;
@@ -52,7 +53,7 @@ public final class FeedServer implements AutoCloseable {
         readers = new Readers(config, folder.oldestSeq().isPresent());
         readers.takeovers.keepIn(config.folder(), config.log());
         logins = new Logins(listener, readers, mostLogins);
-        accepting = Readers.thread(logins, "feed-logins");
+        accepting = Daemons.named("feed-logins").newThread(logins);
     }
 
     /**

@@ -26,9 +26,8 @@ final class HistoryCompletion implements AutoCloseable {
         path = served.successor();
         result = config.backup() == null || !served.isShorterThan(config.keep())
                 ? CompletableFuture.completedFuture(false)
-                : CompletableFuture.supplyAsync(
-                                this::complete,
-                                task -> Readers.thread(task, "feed-completion").start())
+                : WriteRetry.start("feed-completion", config, () -> isClosed, this::fill)
+                        .thenApply(done -> !isClosed)
                         .exceptionally(failure -> {
                             config.log()
                                     .accept("the history stays incomplete: "
@@ -41,11 +40,6 @@ final class HistoryCompletion implements AutoCloseable {
     /** Whether the second folder has caught up. */
     boolean isDone() {
         return result.getNow(false);
-    }
-
-    private boolean complete() {
-        WriteRetry.run(config, () -> isClosed, this::fill);
-        return !isClosed;
     }
 
     private void fill() {

@@ -38,9 +38,7 @@ final class HistoryRebuild implements AutoCloseable {
     void poll() {
         if (history.hasNewGaps() && running.isDone()) {
             Map<Integer, Gap> gaps = history.takeGaps();
-            running = CompletableFuture.runAsync(
-                            () -> WriteRetry.run(config, () -> isClosed, () -> run(gaps)),
-                            task -> Readers.thread(task, "feed-rebuild").start())
+            running = WriteRetry.start("feed-rebuild", config, () -> isClosed, () -> run(gaps))
                     .exceptionally(failure -> {
                         config.log()
                                 .accept("the history of the participants " + gaps.keySet() + " stays shorter: "

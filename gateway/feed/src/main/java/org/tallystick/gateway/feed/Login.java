@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.base.Daemons;
 import org.tallystick.client.access.KeyTable;
 import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.MessageLimits;
@@ -263,7 +264,7 @@ final class Login {
         if (readers.admit(session)) {
             step = Step.NOTHING;
             selection.cancel();
-            Readers.thread(session, "feed-reader").start();
+            Daemons.named("feed-reader").newThread(session).start();
         } else {
             end("it has too many connections; a participant may have " + Readers.MOST_OF_PARTICIPANT);
         }

@@ -15,6 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
+import org.tallystick.base.Daemons;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.access.KeyTable;
 import org.tallystick.client.access.Takeovers;
@@ -56,7 +57,7 @@ final class Readers implements AutoCloseable {
     private final Set<VerifyingKey> trusted;
     private final Map<Integer, ReentrantLock> searches = new ConcurrentHashMap<>();
     private final ScheduledExecutorService watch =
-            Executors.newSingleThreadScheduledExecutor(task -> thread(task, "feed-watch"));
+            Executors.newSingleThreadScheduledExecutor(Daemons.named("feed-watch"));
 
     private volatile ServedMarket market;
 
@@ -70,12 +71,6 @@ final class Readers implements AutoCloseable {
             trusted.add(own.publicKey());
         }
         watch.scheduleWithFixedDelay(this::closeSlow, WATCH_INTERVAL_MS, WATCH_INTERVAL_MS, TimeUnit.MILLISECONDS);
-    }
-
-    static Thread thread(Runnable task, String name) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
     }
 
     /** The keys of the log, the bootstrap keys, and this process's own. */

@@ -14,16 +14,10 @@ import java.util.OptionalInt;
  * from its own on. The first slot has the number of places and the segment's length. Each slot has a check, also a free one, so
  * damage is never taken for the absence of an order.
  */
-final class SegmentIndex {
+record SegmentIndex(Segment segment) {
     private static final int SLOT = Long.BYTES + 2 * Integer.BYTES;
     private static final int CHECK = SLOT - Integer.BYTES;
     private static final int SLOTS_A_READ = 64;
-
-    private final Segment segment;
-
-    SegmentIndex(Segment segment) {
-        this.segment = segment;
-    }
 
     private static int placeOf(long key, long places) {
         return (int) (1 + (key >>> 1) % places) * SLOT;

@@ -1,9 +1,11 @@
 package org.tallystick.gateway.feed;
 
 import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.tallystick.base.Daemons;
 import org.tallystick.gateway.common.WriteFailures;
 
 /** Repeats background work for which the disk has no space, while the feed keeps serving. */
@@ -13,8 +15,14 @@ final class WriteRetry {
 
     private WriteRetry() {}
 
-    /** Returns when the work is done or closed. Any other failure is thrown. */
-    static void run(FeedConfig config, BooleanSupplier isClosed, Runnable work) {
+    /** Starts the work on its own thread. The result completes when the work is done or closed, or with any other failure. */
+    static CompletableFuture<Void> start(String name, FeedConfig config, BooleanSupplier isClosed, Runnable work) {
+        return CompletableFuture.runAsync(
+                () -> run(config, isClosed, work),
+                task -> Daemons.named(name).newThread(task).start());
+    }
+
+    private static void run(FeedConfig config, BooleanSupplier isClosed, Runnable work) {
         boolean isLogged = false;
         while (!isClosed.getAsBoolean()) {
             try {

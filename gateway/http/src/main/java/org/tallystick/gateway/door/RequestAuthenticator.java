@@ -96,7 +96,7 @@ public final class RequestAuthenticator implements Entrance {
         allow(part, caller);
     }
 
-    @Override
+    /** Holds a part of a batch or socket to the roles and limits of a request; returns what completes when it may go on. */
     public CompletableFuture<Void> admitPart(Call part) {
         checkPart(part);
         Caller caller = part.caller();

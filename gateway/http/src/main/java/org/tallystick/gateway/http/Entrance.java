@@ -11,7 +11,4 @@ public interface Entrance {
 
     /** {@return the caller, or null for nobody, as soon as the route may answer} */
     CompletableFuture<Caller> admit(Call call);
-
-    /** Holds a part of a batch or socket to the roles and limits of a request; returns what completes when it may go on. */
-    CompletableFuture<Void> admitPart(Call part);
 }

@@ -11,12 +11,7 @@ import org.tallystick.gateway.http.ApiText;
 import org.tallystick.gateway.http.Routes;
 
 /** The exchange's calendars as JSON. */
-final class Calendars {
-    final KeptCalendars kept;
-
-    Calendars(KeptCalendars kept) {
-        this.kept = kept;
-    }
+record Calendars(KeptCalendars kept) {
 
     List<ObjectNode> all() {
         return kept.names().stream().map(this::named).toList();

@@ -20,14 +20,6 @@ public final class LiveMarket implements AutoCloseable {
 
     private final Worker worker;
 
-    private LiveMarket(
-            Supplier<EventRecord.Cursor> reader,
-            IdleStrategy idle,
-            Doorbell changes,
-            Consumer<RuntimeException> onFailure) {
-        worker = new Worker("gateway-market", () -> read(reader, idle, changes), onFailure);
-    }
-
     /**
      * Starts to follow.
      *
@@ -36,15 +28,17 @@ public final class LiveMarket implements AutoCloseable {
      * @param tap       sees every event before the market does
      * @param onFailure hears why the market stands still for good
      */
-    public static LiveMarket follow(
+    public LiveMarket(
             MarketState market,
             Function<EventHandler, EventRecord.Cursor> readers,
             IdleStrategy idle,
             EventHandler tap,
             Consumer<RuntimeException> onFailure) {
-        LiveMarket live = new LiveMarket(() -> readers.apply(market.input(tap)), idle, market.changes(), onFailure);
-        live.worker.start();
-        return live;
+        worker = new Worker(
+                "gateway-market",
+                () -> read(() -> readers.apply(market.input(tap)), idle, market.changes()),
+                onFailure);
+        worker.start();
     }
 
     private void read(Supplier<EventRecord.Cursor> opening, IdleStrategy idle, Doorbell changes) {

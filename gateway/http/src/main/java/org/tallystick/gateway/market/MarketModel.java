@@ -269,9 +269,11 @@ final class MarketModel {
     private void onSchedule(EventRow row, int templateId, DirectBuffer buffer, int offset) {
         if (templateId == CalendarSetDecoder.TEMPLATE_ID) {
             if (state == null) {
-                calendars.kept.onSet(
-                        new CalendarSetDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()),
-                        row.timeNs());
+                calendars
+                        .kept()
+                        .onSet(
+                                new CalendarSetDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()),
+                                row.timeNs());
             }
         } else if (templateId == ScheduleSetDecoder.TEMPLATE_ID) {
             touch(row).protection.follow(row.get(Text.CALENDAR));

@@ -335,7 +335,7 @@ public final class MarketState {
     /** {@return the time zone and upcoming steps of an asset's calendar} */
     public synchronized ExpiryDate.Schedule schedule(Asset asset) {
         var protection = model.listed(asset).protection.state();
-        KeptCalendars calendars = model.calendars.kept;
+        KeptCalendars calendars = model.calendars.kept();
         return protection == null || !calendars.names().contains(protection.calendar())
                 ? ExpiryDate.Schedule.NONE
                 : new ExpiryDate.Schedule(

@@ -19,10 +19,7 @@ public final class Span {
 
     /** What leaves the market's lock must not change. */
     Span copy() {
-        Span copy = new Span();
-        copy.firstSeq = firstSeq;
-        copy.lastSeq = lastSeq;
-        return copy;
+        return between(firstSeq, lastSeq);
     }
 
     public long firstSeq() {

@@ -139,11 +139,6 @@ public final class ShardRoutes implements Request.Handler, AutoCloseable {
             TakeoverHeader.check(call, takeovers);
             return CompletableFuture.completedFuture(null);
         }
-
-        @Override
-        public CompletableFuture<Void> admitPart(Call part) {
-            return CompletableFuture.completedFuture(null);
-        }
     }
 
     private Object answer(Scope scope, Call call) {

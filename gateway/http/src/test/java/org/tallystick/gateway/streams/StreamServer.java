@@ -134,11 +134,6 @@ final class StreamServer implements AutoCloseable, Entrance {
     }
 
     @Override
-    public CompletableFuture<Void> admitPart(Call part) {
-        throw new UnsupportedOperationException("this server takes no orders");
-    }
-
-    @Override
     public void close() {
         CloseHelper.closeAll(hub, server::stop, store);
         assertEquals(List.of(), failures);

@@ -21,16 +21,8 @@ import quickfix.field.TotalAffectedOrders;
 import quickfix.field.TransactTime;
 
 /** Writes the responses to mass cancels and mass quotes. */
-final class MassReports {
+record MassReports(ListedReference reference, RecentOrders recent) {
     private static final int CANCELED_FOR_SYMBOLS = 1;
-
-    private final ListedReference reference;
-    private final RecentOrders recent;
-
-    MassReports(ListedReference reference, RecentOrders recent) {
-        this.reference = reference;
-        this.recent = recent;
-    }
 
     FixBody massCancel(ExchangeReport report, String orderId) {
         MassCancelReportDecoder done = report.as(new MassCancelReportDecoder());
