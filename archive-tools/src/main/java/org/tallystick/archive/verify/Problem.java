@@ -5,7 +5,7 @@ import static org.tallystick.archive.verify.Severity.DIFFERENCE;
 import static org.tallystick.archive.verify.Severity.NOTE;
 import static org.tallystick.archive.verify.Severity.WARNING;
 
-import java.util.Locale;
+import org.tallystick.base.Phrases;
 
 /** What can be found, by the names of {@code docs/reference/verification.md}, and what to do about it. */
 public enum Problem {
@@ -150,7 +150,7 @@ public enum Problem {
 
     /** Its name in reports and in the documentation, for example {@code payload-changed}. */
     public String id() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return Phrases.word(this);
     }
 
     /** What helps against several. */

@@ -1,7 +1,7 @@
 package org.tallystick.archive.verify;
 
 import java.util.List;
-import java.util.Locale;
+import org.tallystick.base.Phrases;
 
 /** What a verification found, the worst first; {@code across} are checks of the nodes against each other. */
 public record VerifyReport(
@@ -29,7 +29,7 @@ public record VerifyReport(
 
         /** Its name in reports, for example {@code not-checked}. */
         public String id() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return Phrases.word(this);
         }
     }
 

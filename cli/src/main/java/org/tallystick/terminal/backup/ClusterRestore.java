@@ -24,6 +24,7 @@ import org.tallystick.archive.backup.Attachments;
 import org.tallystick.archive.proof.SealFolder;
 import org.tallystick.archive.restore.Restore;
 import org.tallystick.base.OwnerOnly;
+import org.tallystick.base.Phrases;
 import org.tallystick.codecs.keys.SigningKey;
 import org.tallystick.codecs.keys.VerifyingKey;
 import org.tallystick.embedded.ShardFile;
@@ -39,7 +40,6 @@ import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.local.LocalShards;
 import org.tallystick.node.storage.RestorePoint;
 import org.tallystick.node.storage.StorageException;
-import org.tallystick.terminal.desk.Wording;
 import org.tallystick.venue.SettingFiles;
 
 /**
@@ -269,9 +269,9 @@ public final class ClusterRestore {
                 SavedSettings.NODES,
                 Integer.toString(LocalClusterConfig.DEFAULT_NODES),
                 SavedSettings.DURABILITY,
-                Wording.word(LocalClusterConfig.DEFAULT_DURABILITY),
+                Phrases.word(LocalClusterConfig.DEFAULT_DURABILITY),
                 SavedSettings.THREADING,
-                Wording.word(LocalClusterConfig.DEFAULT_THREADING),
+                Phrases.word(LocalClusterConfig.DEFAULT_THREADING),
                 "heap",
                 LocalClusterConfig.NEW_CLUSTER_HEAP));
         settings.putAll(saved.cluster);

@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.archive.dump.NamedEvents;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.access.TokenTable;
 import org.tallystick.codecs.events.FreezeChangedDecoder;
 import org.tallystick.codecs.events.KeyRevokedDecoder;
@@ -15,7 +16,6 @@ import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.TraderStatus;
 import org.tallystick.codecs.types.TransferKind;
-import org.tallystick.terminal.desk.Wording;
 
 /** Writes the shell command that repeats a lost event at the new site. The shard is negative for a single cluster. */
 record RepeatCommands(int shard) {
@@ -107,11 +107,11 @@ record RepeatCommands(int shard) {
     }
 
     private static String option(String name, String value) {
-        return " --" + name + "=" + Wording.quoted(value);
+        return " --" + name + "=" + Phrases.quoted(value);
     }
 
     /** Customers choose names, and the parser would read the file that follows a single at sign. */
     private static String word(String text) {
-        return Wording.quoted(text.startsWith("@") ? "@" + text : text);
+        return Phrases.quoted(text.startsWith("@") ? "@" + text : text);
     }
 }

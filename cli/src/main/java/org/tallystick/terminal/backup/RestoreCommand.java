@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.tallystick.archive.backup.Backup;
+import org.tallystick.base.Phrases;
 import org.tallystick.embedded.ShardFile;
 import org.tallystick.node.Durability;
 import org.tallystick.node.Member;
@@ -25,7 +26,6 @@ import org.tallystick.terminal.console.ConnectionOptions;
 import org.tallystick.terminal.console.ExitCodes;
 import org.tallystick.terminal.console.Progress;
 import org.tallystick.terminal.console.TallyCommand;
-import org.tallystick.terminal.desk.Wording;
 import org.tallystick.venue.SettingFiles;
 import org.tallystick.venue.VenueFolder;
 import picocli.CommandLine.Command;
@@ -150,8 +150,8 @@ final class RestoreCommand extends TallyCommand {
         Map<String, String> wanted = new HashMap<>();
         wanted.put(SavedSettings.NODES, Objects.toString(nodes, null));
         wanted.put(SavedSettings.BASE_PORT, Objects.toString(basePort, null));
-        wanted.put(SavedSettings.DURABILITY, durability == null ? null : Wording.word(durability));
-        wanted.put(SavedSettings.THREADING, threading == null ? null : Wording.word(threading));
+        wanted.put(SavedSettings.DURABILITY, durability == null ? null : Phrases.word(durability));
+        wanted.put(SavedSettings.THREADING, threading == null ? null : Phrases.word(threading));
         wanted.values().removeIf(Objects::isNull);
         return wanted;
     }
@@ -172,7 +172,7 @@ final class RestoreCommand extends TallyCommand {
             check(false, e.getMessage());
         }
         boolean isInShards = Files.exists(restore.root().resolve(ShardFile.NAME));
-        String root = Wording.quoted((isInShards ? restore.root() : folder).toString());
+        String root = Phrases.quoted((isInShards ? restore.root() : folder).toString());
         List<String> next = new ArrayList<>();
         ShardFile.in(restore.root()).stream()
                 .flatMap(file -> file.entries().stream())
@@ -198,7 +198,7 @@ final class RestoreCommand extends TallyCommand {
                 nodeFile,
                 Map.of(
                         SavedSettings.DURABILITY,
-                        Wording.word(node.durability()),
+                        Phrases.word(node.durability()),
                         SavedSettings.SET + NodeSettings.Key.MAX_MESSAGE_RATE.text,
                         Integer.toString(access.rates().max()),
                         SavedSettings.SET + NodeSettings.Key.SHARED_MESSAGE_RATE.text,

@@ -1,5 +1,6 @@
 package org.tallystick.terminal.cluster;
 
+import org.tallystick.base.Phrases;
 import org.tallystick.codecs.entry.MessageRejectDecoder;
 import org.tallystick.codecs.entry.OpenAckDecoder;
 import org.tallystick.codecs.types.RejectReason;
@@ -7,7 +8,6 @@ import org.tallystick.codecs.types.SiteState;
 import org.tallystick.node.local.NodeStatus;
 import org.tallystick.node.status.StatusReader;
 import org.tallystick.terminal.console.ExitCodes;
-import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -55,7 +55,7 @@ final class OpenCommand extends OperatorCall {
         } else {
             say(
                     "the market is open; %s %s",
-                    Wording.count(restoredOrders, "restored order"), keepsOrders ? "kept" : "cancelled");
+                    Phrases.count(restoredOrders, "restored order"), keepsOrders ? "kept" : "cancelled");
         }
         if (dir() != null && open().holdsMoney()) {
             say("%s", StatusReader.MONEY_HELD);
@@ -83,7 +83,7 @@ final class OpenCommand extends OperatorCall {
         if (ack.siteState() == SiteState.OPEN) {
             answer = RejectReason.NONE;
         } else {
-            say("cancelling: %s left", Wording.count(ack.restoredOrders(), "order"));
+            say("cancelling: %s left", Phrases.count(ack.restoredOrders(), "order"));
         }
     }
 

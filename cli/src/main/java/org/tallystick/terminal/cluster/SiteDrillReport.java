@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
+import org.tallystick.base.Phrases;
 import org.tallystick.flow.fault.ClusterTorture;
 import org.tallystick.flow.fault.FaultKind;
 import org.tallystick.flow.fault.FaultResult;
@@ -37,10 +38,15 @@ final class SiteDrillReport implements ClusterTorture.Listener {
     synchronized void begin(SiteDrill drill, ClusterTorture.Terms terms) {
         List<Integer> ms = drill.oneWayMs();
         json.putObject("oneWayMs").put("a-b", ms.get(0)).put("a-c", ms.get(1)).put("b-c", ms.get(2));
-        json.put("rate", terms.ratePerSecond()).put("durability", word(terms.durability()));
+        json.put("rate", terms.ratePerSecond()).put("durability", Phrases.word(terms.durability()));
         say(
                 "nodes at %s; one way a-b %d ms, a-c %d ms, b-c %d ms; %,d orders a second; durability %s",
-                SiteDrill.LAYOUT, ms.get(0), ms.get(1), ms.get(2), terms.ratePerSecond(), word(terms.durability()));
+                SiteDrill.LAYOUT,
+                ms.get(0),
+                ms.get(1),
+                ms.get(2),
+                terms.ratePerSecond(),
+                Phrases.word(terms.durability()));
         say(ROW, "state", "leader", "new terms", "pause", "median", "p99", "");
     }
 
@@ -49,7 +55,7 @@ final class SiteDrillReport implements ClusterTorture.Listener {
         Histogram ns = step.roundTripsNs();
         SiteDrill.Site leaderSite = SiteDrill.LAYOUT.get(step.leader());
         ObjectNode rejoined = steps.addObject()
-                .put("state", word(step.state()))
+                .put("state", Phrases.word(step.state()))
                 .put("site", Objects.toString(step.site(), null))
                 .put("leader", step.leader())
                 .put("leaderSite", leaderSite.toString())
@@ -95,10 +101,6 @@ final class SiteDrillReport implements ClusterTorture.Listener {
         return Figures.hasPercentile(ns.getTotalCount(), percentile)
                 ? String.format(Locale.ROOT, "%,.1f ms", ns.getValueAtPercentile(percentile) / 1e6)
                 : "-";
-    }
-
-    private static String word(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.tallystick.terminal.desk;
 
+import org.tallystick.base.Phrases;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.AlertReportDecoder;
 import org.tallystick.codecs.types.AlertStateDecoder;
@@ -11,7 +12,7 @@ public record AlertNews(TerminalSession desk, AlertReportDecoder report) {
         AlertStateDecoder alert = report.alert();
         Tradable instrument = desk.directory().instrument(alert.instrumentId());
         return "alert " + alert.alertId() + ": " + instrument.symbol() + " "
-                + Wording.word(alert.condition()).replace('-', ' ')
+                + Phrases.word(alert.condition()).replace('-', ' ')
                 + " " + instrument.priceText(alert.price()) + (alert.note().isEmpty() ? "" : " (" + alert.note() + ")")
                 + switch (report.status()) {
                     case TRIGGERED -> ": triggered at " + instrument.priceText(alert.lastPx());

@@ -2,6 +2,7 @@ package org.tallystick.terminal.desk;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.ReplicaBook;
@@ -80,7 +81,7 @@ public record BasisAdvice(String symbol, BigDecimal quoted, BigDecimal lower, Bi
         return symbol + " is quoted near " + quoted.toPlainString() + ", but its mark price stays within "
                 + lower.toPlainString() + " to " + upper.toPlainString()
                 + ". If the quotes are right, an operator sets the basis:\n  tally money basis "
-                + Wording.quoted(symbol) + " " + percent.toPlainString()
+                + Phrases.quoted(symbol) + " " + percent.toPlainString()
                 + (Math.abs(basisPpm) > SettlementTerms.DEFAULT_MAX_BASIS_PPM
                         ? " --max " + percent.abs().toPlainString()
                         : "");

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.tallystick.admin.Definition;
 import org.tallystick.admin.ShardRules;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.ClearedInstrument;
@@ -276,7 +277,7 @@ public final class DeskDirectory {
         if (rules == null && used.has(desk.shard(), wanted)) {
             return new ShardRules.Defined(0, null);
         }
-        String what = Wording.word(wanted.kind());
+        String what = Phrases.word(wanted.kind());
         Supplier<String> findOut = () -> rules == null ? what + " list" : "shards check";
         ReasonFacts facts = desk.facts();
         ShardRules.Defined added =

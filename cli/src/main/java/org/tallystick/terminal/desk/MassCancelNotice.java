@@ -1,11 +1,12 @@
 package org.tallystick.terminal.desk;
 
+import org.tallystick.base.Phrases;
 import org.tallystick.codecs.entry.MassCancelReportDecoder;
 
 /** The counts of a mass cancel by conditions, in words and in JSON. */
 public record MassCancelNotice(MassCancelReportDecoder report) {
     public String line() {
-        return Wording.count(report.cancelled(), "order") + " cancelled (" + report.found() + " found, "
+        return Phrases.count(report.cancelled(), "order") + " cancelled (" + report.found() + " found, "
                 + report.tooLate() + " too late)";
     }
 

@@ -1,6 +1,7 @@
 package org.tallystick.terminal.desk;
 
 import java.util.Objects;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.protection.Limit;
 import org.tallystick.codecs.EngineTime;
@@ -34,7 +35,7 @@ public record MmpNotice(TerminalSession desk, MmpReportDecoder report) {
     public String line() {
         return "mmp of account " + desk.directory().account(report.accountId()).label() + ", "
                 + scope(symbol(), report.mmpGroup()) + ": "
-                + Wording.word(report.mmpLimit()) + " limit reached (bought " + Limit.decimalText(report.boughtQty())
+                + Phrases.word(report.mmpLimit()) + " limit reached (bought " + Limit.decimalText(report.boughtQty())
                 + ", sold " + Limit.decimalText(report.soldQty())
                 + "), " + freeze(report.frozenUntil());
     }

@@ -2,6 +2,7 @@ package org.tallystick.terminal.desk;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.protection.Refusal;
@@ -86,14 +87,14 @@ public final class ReportFormatter {
     }
 
     public String side() {
-        return report.flags().shortSale() ? "sell short" : Wording.word(report.side());
+        return report.flags().shortSale() ? "sell short" : Phrases.word(report.side());
     }
 
     /** All but side, quantity and limit. */
     public String terms() {
         StringBuilder text = new StringBuilder();
         if (report.ordType() == OrdType.MARKET || report.ordType() == OrdType.MARKET_TO_LIMIT) {
-            text.append(Wording.word(report.ordType()));
+            text.append(Phrases.word(report.ordType()));
         }
         if (terms != null) {
             String stop = switch (report.ordType()) {
@@ -106,11 +107,11 @@ public final class ReportFormatter {
             for (FieldDefinition field : IN_PHRASE) {
                 String value = text(field, field.valueIn(terms, tagged));
                 boolean isWord = value != null && field.kind() == FieldKind.ENUM;
-                text.append(part(field.terminal(), isWord ? Wording.word(value) : value));
+                text.append(part(field.terminal(), isWord ? Phrases.word(value) : value));
             }
         }
         if (report.timeInForce() != TimeInForce.DAY && report.timeInForce() != TimeInForce.GTD) {
-            text.append(' ').append(Wording.word(report.timeInForce()));
+            text.append(' ').append(Phrases.word(report.timeInForce()));
         }
         return text.append(report.flags().postOnly() ? " post-only" : "")
                 .append(report.flags().onMark() ? " on-mark" : "")
@@ -138,7 +139,7 @@ public final class ReportFormatter {
                     case RESTARTED -> "restarted, since the price that it followed no longer holds";
                     case AMENDED -> "rounded to the new tick";
                     case POSITION_REDUCED -> "shrank with the position to " + quantity(report.leavesQty()) + " open";
-                    default -> Wording.word(report.restateReason()).replace('-', ' ');
+                    default -> Phrases.word(report.restateReason()).replace('-', ' ');
                 };
             default -> null;
         };
@@ -148,8 +149,8 @@ public final class ReportFormatter {
     public String standing() {
         return switch (report.ordStatus()) {
             case CANCELED -> "cancelled";
-            case FILLED, EXPIRED, REJECTED -> Wording.word(report.ordStatus());
-            default -> workingState() == Standing.ACTIVE ? "resting" : Wording.word(workingState());
+            case FILLED, EXPIRED, REJECTED -> Phrases.word(report.ordStatus());
+            default -> workingState() == Standing.ACTIVE ? "resting" : Phrases.word(workingState());
         };
     }
 
@@ -176,7 +177,7 @@ public final class ReportFormatter {
             return title() + ": " + state()
                     + (reason() == null
                             ? ""
-                            : " (" + Wording.word(reason())
+                            : " (" + Phrases.word(reason())
                                     + (refusal() == null ? "" : ": " + refusal().clause()) + ")");
         }
         boolean isFill = report.execType() == ExecType.TRADE;
@@ -350,7 +351,7 @@ public final class ReportFormatter {
     }
 
     private static String word(Enum<?> value) {
-        return present(value) == null ? null : Wording.word(value);
+        return present(value) == null ? null : Phrases.word(value);
     }
 
     private static String part(String word, String value) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.tallystick.base.Phrases;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.schema.CommandParameter;
 import org.tallystick.codecs.schema.FieldDefinition;
@@ -35,30 +36,20 @@ public final class Wording {
         }
     }
 
-    /** {@code PRE_OPEN} as {@code pre-open}. */
-    public static String word(Enum<?> value) {
-        return word(value.name());
-    }
-
-    /** The same for a name. */
-    public static String word(String name) {
-        return name.toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
     /** The words that a parameter takes; none unless it is an enumeration or a set. */
     public static List<String> words(CommandParameter parameter) {
-        return parameter.words().stream().map(Wording::word).toList();
+        return parameter.words().stream().map(Phrases::word).toList();
     }
 
     /** The words for all values of a field; empty unless it is an enumeration. */
     public static List<String> words(FieldDefinition field) {
-        return field.valueNames().stream().map(Wording::word).toList();
+        return field.valueNames().stream().map(Phrases::word).toList();
     }
 
     /** The words for all values of an enumeration of the schema. */
     public static List<String> words(Class<? extends Enum<?>> type) {
         return Arrays.stream(type.getEnumConstants())
-                .map(Wording::word)
+                .map(Phrases::word)
                 .filter(word -> !word.equals("null-val") && !word.equals("sbe-unknown"))
                 .toList();
     }
@@ -70,7 +61,7 @@ public final class Wording {
 
     /** The same for a list of words; returns the value's name. */
     public static String valueName(List<String> words, String what, String typed) {
-        if (!words.contains(word(typed))) {
+        if (!words.contains(Phrases.word(typed))) {
             throw new IllegalArgumentException("'" + typed + "' is not a valid " + what + ". "
                     + didYouMean(typed, words) + "Expected one of: " + String.join(", ", words) + ".");
         }
@@ -95,12 +86,7 @@ public final class Wording {
 
     /** An indented command line, quoted for a POSIX shell. */
     static String command(List<String> words) {
-        return words.stream().map(Wording::quoted).collect(Collectors.joining(" ", COMMAND, ""));
-    }
-
-    /** A word as a POSIX shell takes it. */
-    public static String quoted(String word) {
-        return word.matches("[\\w./:,@%=+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return words.stream().map(Phrases::quoted).collect(Collectors.joining(" ", COMMAND, ""));
     }
 
     /** Breaks lines at blanks, and indents what goes on. A command stays on one line, to be pasted. */
@@ -119,11 +105,6 @@ public final class Wording {
             lines.add(rest);
         }
         return lines;
-    }
-
-    /** "1 order", "2 orders". */
-    public static String count(long count, String noun) {
-        return count + " " + noun + (count == 1 ? "" : "s");
     }
 
     /** The time of day in UTC, to the second. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.tallystick.archive.internal.TextTable;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.market.AccountPosition;
 import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
@@ -59,12 +60,12 @@ final class PaperScreen implements DropCopyListener, MarketListener {
                 .put("token", tokens.get(account));
         tokens.forEach(event.putObject("tokens")::put);
         List<String> lines = new ArrayList<>(List.of("The paper market is ready. In another terminal:", ""));
-        lines.add("  export TALLY_CLUSTER=" + quoted(folder.toAbsolutePath().toString()) + " TALLY_AS="
-                + quoted(account));
+        lines.add("  export TALLY_CLUSTER="
+                + Phrases.quoted(folder.toAbsolutePath().toString()) + " TALLY_AS=" + Phrases.quoted(account));
         feed.market().books().stream().limit(1).forEach(book -> {
-            lines.add("  tally book " + quoted(book.symbol()));
+            lines.add("  tally book " + Phrases.quoted(book.symbol()));
             lines.add("  tally order buy " + DecimalText.toString(book.minQty(), book.qtyDecimals()) + " "
-                    + quoted(book.symbol()) + " at market");
+                    + Phrases.quoted(book.symbol()) + " at market");
         });
         lines.add("");
         lines.add("Cluster       " + folder.toAbsolutePath());
@@ -77,10 +78,6 @@ final class PaperScreen implements DropCopyListener, MarketListener {
         lines.add((isStepwise ? "Enter plays a row, a number plays that many rows. " : "")
                 + "Ctrl-C ends and shows the profit.");
         show(event, lines);
-    }
-
-    private static String quoted(String word) {
-        return word.matches("[\\w./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     void flowEnded() {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.order.Listing;
 import org.tallystick.client.trading.Tradable;
@@ -214,7 +215,7 @@ final class FeedCommand extends DeskCommand {
         if (heldPrices > 0) {
             return end(new CommandFailure(
                     RejectReason.PRICE_JUMP,
-                    "The price guard rejected " + Wording.count(heldPrices, "price")
+                    "The price guard rejected " + Phrases.count(heldPrices, "price")
                             + ": see the lines above. 'tally instrument list' shows what is still held."));
         }
         return end(
@@ -577,10 +578,10 @@ final class FeedCommand extends DeskCommand {
                 .put("fundings", fundings)
                 .put("refusedFundings", refusedFundings);
         if (!isJson()) {
-            print(Wording.count(sent, "price") + " sent" + (rounds ? ", " + rounded + " rounded" : "") + ", "
+            print(Phrases.count(sent, "price") + " sent" + (rounds ? ", " + rounded + " rounded" : "") + ", "
                     + (latest.skipped() == 0 ? "" : latest.skipped() + " skipped as old, ")
-                    + Wording.count(badLines, "bad line")
-                    + (fundingInterval == null ? "" : ", " + Wording.count(fundings, "funding")));
+                    + Phrases.count(badLines, "bad line")
+                    + (fundingInterval == null ? "" : ", " + Phrases.count(fundings, "funding")));
         }
         if (failure != null) {
             return fail(summary, failure);

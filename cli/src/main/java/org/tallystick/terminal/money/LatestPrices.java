@@ -11,8 +11,8 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.tallystick.base.Phrases;
 import org.tallystick.terminal.console.Interval;
-import org.tallystick.terminal.desk.Wording;
 
 /** Keeps each instrument's newest price until a backlog has been read, and decides whether it is still the present one. */
 final class LatestPrices {
@@ -223,7 +223,7 @@ final class LatestPrices {
     void report() {
         unreported.forEach((what, lines) ->
                 warnings.accept((lines.getCount() == 1 ? "line " : "lines " + lines.getMin() + " to ") + lines.getMax()
-                        + ": Skipped " + Wording.count(lines.getCount(), "price") + " of " + what + "."));
+                        + ": Skipped " + Phrases.count(lines.getCount(), "price") + " of " + what + "."));
         unreported.clear();
         reportedAt = clock.instant();
     }

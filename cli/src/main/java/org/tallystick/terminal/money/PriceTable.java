@@ -18,11 +18,11 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.tallystick.base.Phrases;
 import org.tallystick.base.Spelling;
 import org.tallystick.flow.NumberForm;
 import org.tallystick.flow.TableLine;
 import org.tallystick.node.storage.TextInput;
-import org.tallystick.terminal.desk.Wording;
 import org.tallystick.terminal.money.PriceLine.Kind;
 import org.tallystick.terminal.money.TimeColumns.Layout;
 
@@ -285,7 +285,7 @@ final class PriceTable {
 
     private static String problemOf(List<String> fields, List<String> columns) {
         if (fields.size() != columns.size()) {
-            return "It has " + Wording.count(fields.size(), "field") + ": expected " + String.join(",", columns) + ".";
+            return "It has " + Phrases.count(fields.size(), "field") + ": expected " + String.join(",", columns) + ".";
         }
         if (columns.indexOf(PRICE) != columns.lastIndexOf(PRICE)) {
             return "The header has the column price twice.";

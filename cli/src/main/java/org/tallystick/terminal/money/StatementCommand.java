@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.internal.TextTable;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.ClearedInstrument;
@@ -509,13 +510,13 @@ public final class StatementCommand extends AboutAccounts {
                     second(entry.timeNs()),
                     label(row.account()),
                     entry.asset().symbol(),
-                    Wording.word(entry.kind()),
+                    Phrases.word(entry.kind()),
                     entry.amount(),
                     row.balance(),
                     row.cause());
         }
         if (earlierRows > 0 && last == null) {
-            warn((areAllCounted ? Wording.count(earlierRows, "earlier row") : "earlier rows")
+            warn((areAllCounted ? Phrases.count(earlierRows, "earlier row") : "earlier rows")
                     + " left out; see --last and --csv");
         }
         print(table, "no movements", "time", "account", "asset", "kind", "cause");

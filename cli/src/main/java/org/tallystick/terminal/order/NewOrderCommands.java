@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.clearing.LedgerListing;
@@ -29,7 +30,6 @@ import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.ShardScope;
-import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -145,7 +145,7 @@ final class NewOrderCommands {
             RejectReason reason = cause.report().rejectReason();
             String hint = "";
             if (reason == RejectReason.NOT_ALLOWED_IN_PHASE) {
-                hint = "\n" + instrument.symbol() + " is in the phase " + Wording.word(instrument.phase())
+                hint = "\n" + instrument.symbol() + " is in the phase " + Phrases.word(instrument.phase())
                         + ". See 'tally instrument phase --help'.";
 
             } else if (reason == RejectReason.NO_REFERENCE_PRICE

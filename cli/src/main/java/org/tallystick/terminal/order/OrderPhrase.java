@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.order.OrderBuilder;
 import org.tallystick.client.trading.Tradable;
@@ -105,7 +106,7 @@ final class OrderPhrase {
                 "'stop-loss-limit' and 'stop-loss-trail' cannot be combined");
         require(!has(LINK) || orders() > 1, "'link' needs a pair or a bracket: say 'or', 'take-profit' or 'stop-loss'");
         require(
-                !isBracketOfVersion3() || !"one-cancels-other".equals(Wording.word(first.terms.getOrDefault(LINK, ""))),
+                !isBracketOfVersion3() || !"one-cancels-other".equals(Phrases.word(first.terms.getOrDefault(LINK, ""))),
                 "'link one-cancels-other' needs both take-profit and stop-loss, and a stop that does not trail");
     }
 

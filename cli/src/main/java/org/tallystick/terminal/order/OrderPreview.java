@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.tallystick.archive.internal.TextTable;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.clearing.LedgerListing;
@@ -29,7 +30,6 @@ import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.TerminalSession;
-import org.tallystick.terminal.desk.Wording;
 
 /**
  * What an order would cost, from the exchange's lists and, for a market order, its book. Of a pair or a bracket, it is about the first order.
@@ -156,7 +156,7 @@ record OrderPreview(ClearedInstrument instrument, Side side, BigDecimal price, S
                         cost.asset().text(cost.needed()))
                 .row("available then", cost.asset().text(cost.available()));
         String title =
-                "not sent: " + Wording.word(side) + " " + cost.quantity().toPlainString() + " " + instrument.symbol()
+                "not sent: " + Phrases.word(side) + " " + cost.quantity().toPlainString() + " " + instrument.symbol()
                         + " at " + price.toPlainString() + (basis == null ? "" : ", an estimate from the " + basis);
         return Stream.concat(Stream.of(title), table.lines("").stream().skip(1).map(line -> "  " + line))
                 .toList();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.order.Listing;
 import org.tallystick.client.order.QuoteBuilder;
@@ -28,7 +29,6 @@ import org.tallystick.terminal.desk.RejectionNotice;
 import org.tallystick.terminal.desk.ReportFormatter;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.ShardSearch;
-import org.tallystick.terminal.desk.Wording;
 import org.tallystick.terminal.order.QuotePhrase.Offer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -103,7 +103,7 @@ final class QuoteCommand extends DeskCommand {
 
         @Override
         public String line() {
-            return offer.phrase() + ": rejected (" + Wording.word(cause.code()) + ")";
+            return offer.phrase() + ": rejected (" + Phrases.word(cause.code()) + ")";
         }
 
         @Override
@@ -155,7 +155,7 @@ final class QuoteCommand extends DeskCommand {
         @Override
         public String line() {
             String order = "order " + ReportFormatter.number(orderId) + (isKept ? ", kept" : "");
-            return sent.phrase() + ": " + (stands() ? order : "rejected (" + Wording.word(reason) + ")");
+            return sent.phrase() + ": " + (stands() ? order : "rejected (" + Phrases.word(reason) + ")");
         }
 
         @Override

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.archive.internal.TextTable;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.calendar.CalendarException;
@@ -71,7 +72,7 @@ public final class CalendarCommand extends CommandGroup {
         TextTable table = new TextTable("time", "phase", "random delay");
         steps.forEach(step -> table.row(
                 local(step.timeNs(), zone),
-                Wording.word(step.phase()),
+                Phrases.word(step.phase()),
                 step.randomEndSeconds() > 0 ? "up to " + step.randomEndSeconds() + " s" : ""));
         return table;
     }
@@ -146,7 +147,7 @@ public final class CalendarCommand extends CommandGroup {
         }
 
         static String summary(String name, ZoneId zone, List<ScheduledStep> steps) {
-            return name + ": " + Wording.count(steps.size(), "step") + " in " + zone + ", until "
+            return name + ": " + Phrases.count(steps.size(), "step") + " in " + zone + ", until "
                     + Instant.EPOCH
                             .plusNanos(steps.get(steps.size() - 1).timeNs())
                             .atZone(zone)
@@ -314,7 +315,7 @@ public final class CalendarCommand extends CommandGroup {
                     each.instrument().symbol(),
                     each.protection().calendar(),
                     each.calendarEnd(),
-                    Wording.word(each.instrument().phase()),
+                    Phrases.word(each.instrument().phase()),
                     each.next()));
             return print(
                     table,
@@ -333,7 +334,7 @@ public final class CalendarCommand extends CommandGroup {
             if (isJson()) {
                 return print(view.json().put("steps", json(steps)));
             }
-            String phase = symbol + ": " + Wording.word(instrument.phase());
+            String phase = symbol + ": " + Phrases.word(instrument.phase());
             if (!view.hasCalendar()) {
                 return print(phase + "; it follows no calendar");
             }

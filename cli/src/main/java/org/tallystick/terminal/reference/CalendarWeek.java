@@ -5,9 +5,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.calendar.CalendarDay;
 import org.tallystick.terminal.desk.JsonFields;
-import org.tallystick.terminal.desk.Wording;
 
 /** The first week of a calendar file, as {@code calendar check} prints it. */
 record CalendarWeek(List<CalendarDay> days) {
@@ -25,7 +25,7 @@ record CalendarWeek(List<CalendarDay> days) {
             lines.add(DATE.format(day.date()) + (day.periods().isEmpty() ? "  closed: " : "  open: ") + day.reason());
             for (CalendarDay.Period period : day.periods()) {
                 lines.add(("  %-" + width + "s  %-15s  %s")
-                        .formatted(times(day, period), Wording.word(period.phase()), ending(period))
+                        .formatted(times(day, period), Phrases.word(period.phase()), ending(period))
                         .stripTrailing());
             }
         }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.tallystick.archive.internal.TextTable;
+import org.tallystick.base.Phrases;
 import org.tallystick.codecs.entry.ListedCapacityDecoder;
 import org.tallystick.codecs.schema.OperatorCommand;
 import org.tallystick.codecs.types.CapacityKind;
@@ -55,7 +56,7 @@ public final class CapacityCommand extends CommandGroup {
                         .put("used", each.usage())
                         .put("fitting", fitting));
                 table.row(
-                        Wording.word(each.capacityKind()),
+                        Phrases.word(each.capacityKind()),
                         each.capacity(),
                         each.usage(),
                         each.usage() * 100 / each.capacity(),
@@ -149,7 +150,7 @@ public final class CapacityCommand extends CommandGroup {
                             .put("limit", kind())
                             .put("value", value)
                             .put("previous", before))
-                    : print(Wording.word(kind()) + ": " + value + " (was " + before + ")");
+                    : print(Phrases.word(kind()) + ": " + value + " (was " + before + ")");
         }
     }
 }

@@ -3,6 +3,7 @@ package org.tallystick.terminal.reference;
 import java.util.Collections;
 import java.util.List;
 import org.tallystick.archive.internal.TextTable;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.protection.Limit;
 import org.tallystick.codecs.DecimalText;
@@ -10,7 +11,6 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.JsonFields;
-import org.tallystick.terminal.desk.Wording;
 
 /** How an instrument is cleared, in text and in JSON. */
 record ClearingView(ClearedInstrument instrument) {
@@ -41,7 +41,7 @@ record ClearingView(ClearedInstrument instrument) {
     }
 
     String kind() {
-        return Wording.word(instrument.terms().kind()) + (instrument.isExpired() ? ", expired" : "");
+        return Phrases.word(instrument.terms().kind()) + (instrument.isExpired() ? ", expired" : "");
     }
 
     /** Adds a row with a name and a value for each parameter. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.tallystick.admin.internal.ProtectionCommands;
+import org.tallystick.base.Phrases;
 import org.tallystick.codecs.keys.KeyRole;
 import org.tallystick.codecs.schema.CommandDefinition;
 import org.tallystick.codecs.schema.CommandParameter;
@@ -207,7 +208,7 @@ public final class DictionaryCommand extends DeskCommand {
             if (value == null) {
                 parts.add("no " + parameter.terminal());
             } else {
-                parts.add(parameter.terminal() + " " + (parameter.words().isEmpty() ? value : Wording.word(value)));
+                parts.add(parameter.terminal() + " " + (parameter.words().isEmpty() ? value : Phrases.word(value)));
             }
         }
         if (isJson()) {

@@ -9,6 +9,7 @@ import org.tallystick.admin.Definition;
 import org.tallystick.admin.ShardRules;
 import org.tallystick.admin.internal.ProtectionCommands;
 import org.tallystick.archive.internal.TextTable;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.trading.Tradable;
@@ -32,7 +33,6 @@ import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.Inbox;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
-import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -277,7 +277,7 @@ public final class InstrumentCommand extends CommandGroup {
                 return print(view.addTo(json(now, cleared)));
             }
             print("added " + symbol + ": tick " + now.priceText(now.tickSize()) + ", lot "
-                    + now.quantityText(now.lotSize()) + ", phase " + Wording.word(now.phase()));
+                    + now.quantityText(now.lotSize()) + ", phase " + Phrases.word(now.phase()));
             if (shards() != null) {
                 print("  on shard " + desk().shard() + place.reason());
             }
@@ -343,7 +343,7 @@ public final class InstrumentCommand extends CommandGroup {
             for (Tradable each : all) {
                 List<String> cells = new ArrayList<>(List.of(
                         each.symbol(),
-                        Wording.word(each.phase()),
+                        Phrases.word(each.phase()),
                         each.priceText(each.lastPrice()),
                         each.priceText(each.tickSize()),
                         each.quantityText(each.lotSize())));
@@ -398,8 +398,8 @@ public final class InstrumentCommand extends CommandGroup {
                 table.row("shard", Integer.toString(desk().shard()));
             }
             table.row("number", Integer.toString(it.id()))
-                    .row("kind", cleared == null ? Wording.word(it.kind()) : new ClearingView(cleared).kind())
-                    .row("phase", Wording.word(it.phase()))
+                    .row("kind", cleared == null ? Phrases.word(it.kind()) : new ClearingView(cleared).kind())
+                    .row("phase", Phrases.word(it.phase()))
                     .row("tick", it.priceText(it.tickSize()))
                     .row("lot", it.quantityText(it.lotSize()))
                     .row("quantity", it.quantityText(it.minQty()) + " to " + it.quantityText(it.maxQty()))

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.tallystick.archive.internal.TextTable;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.ExchangeCommands;
 import org.tallystick.client.protection.Block;
 import org.tallystick.client.protection.Limit;
@@ -58,7 +59,7 @@ final class LimitCommands {
     static String value(Limit limit) {
         String number = Limit.decimalText(limit.value());
         if (limit.permission() != null) {
-            return Wording.word(limit.permission()) + (number == null ? "" : ", holding " + number);
+            return Phrases.word(limit.permission()) + (number == null ? "" : ", holding " + number);
         }
         return number + (limit.dayStartHour() > 0 ? " from " + LocalTime.of(limit.dayStartHour(), 0) + " UTC" : "");
     }
@@ -181,7 +182,7 @@ final class LimitCommands {
                                 ExchangeCommands.ABSENT,
                                 ExchangeCommands.ABSENT))));
             }
-            return print(names.text(owner) + ": " + Wording.word(kind) + (symbol == null ? " " : " in " + symbol + " ")
+            return print(names.text(owner) + ": " + Phrases.word(kind) + (symbol == null ? " " : " in " + symbol + " ")
                     + now.map(LimitCommands::value).orElse(OFF)
                     + ", was " + before.map(LimitCommands::value).orElse(OFF)
                     + now.map(LimitCommands::use).map(used -> "; used: " + used).orElse(""));
@@ -208,7 +209,7 @@ final class LimitCommands {
                 List<String> words = kind == LimitKind.MARKET
                         ? List.of("allowed", "forbidden", OFF)
                         : List.of("allowed", "marked", "forbidden", OFF);
-                String permission = Wording.valueName(words, "value of " + Wording.word(kind), value);
+                String permission = Wording.valueName(words, "value of " + Phrases.word(kind), value);
                 check(
                         symbol != null || !Permission.MARKED.name().equals(permission),
                         "short-sales marked needs --symbol");
@@ -220,7 +221,7 @@ final class LimitCommands {
             if (kind == LimitKind.OPEN_ORDERS || kind == LimitKind.MESSAGE_RATE) {
                 check(
                         value.matches("\\d+"),
-                        "'" + value + "' is not a value of " + Wording.word(kind)
+                        "'" + value + "' is not a value of " + Phrases.word(kind)
                                 + ": expected a whole number, or off");
             }
             if (kind == LimitKind.MESSAGE_RATE) {
@@ -263,11 +264,11 @@ final class LimitCommands {
             limits.forEach(each -> table.row(
                     names.text(each.owner()),
                     Objects.requireNonNullElse(symbol(desk(), each), "all"),
-                    Wording.word(each.kind()),
+                    Phrases.word(each.kind()),
                     value(each),
                     Objects.requireNonNullElse(use(each), "-")));
             print(table, "no limits", "owner", "symbol", "limit");
-            blocks.forEach(each -> print(names.text(each.owner()) + " is " + Wording.word(each.status())));
+            blocks.forEach(each -> print(names.text(each.owner()) + " is " + Phrases.word(each.status())));
             return ExitCodes.DONE;
         }
     }
@@ -319,7 +320,7 @@ final class LimitCommands {
                         case KILLED -> " is killed: new orders are rejected, and live ones are cancelled";
                         default -> " is released";
                     });
-            others.forEach(each -> print(names.text(each.owner()) + " is still " + Wording.word(each.status())));
+            others.forEach(each -> print(names.text(each.owner()) + " is still " + Phrases.word(each.status())));
             return ExitCodes.DONE;
         }
     }

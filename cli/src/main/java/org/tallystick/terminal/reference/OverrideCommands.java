@@ -3,6 +3,7 @@ package org.tallystick.terminal.reference;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.protection.ScheduledStep;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.EngineTime;
@@ -16,7 +17,6 @@ import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
 import org.tallystick.terminal.desk.TerminalSession;
-import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -69,7 +69,7 @@ final class OverrideCommands {
 
     static String line(ProtectionView view) {
         return view.instrument().symbol() + ": "
-                + Wording.word(view.instrument().phase())
+                + Phrases.word(view.instrument().phase())
                 + (view.protection().nextPhase() == null ? "" : "; next: " + view.next());
     }
 

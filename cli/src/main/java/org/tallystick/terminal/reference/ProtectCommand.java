@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tallystick.admin.internal.ProtectionCommands;
 import org.tallystick.archive.internal.TextTable;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.PriceProtection;
@@ -16,7 +17,6 @@ import org.tallystick.terminal.desk.AboutInstrument;
 import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardScope;
-import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -139,7 +139,7 @@ final class ProtectCommand extends AboutInstrument {
                 PriceProtection.Settings settings = each.protection().settings();
                 Stream<String> cells = Stream.of(
                         each.instrument().symbol(),
-                        Wording.word(each.instrument().phase()),
+                        Phrases.word(each.instrument().phase()),
                         ProtectionView.percent(settings.collar()),
                         ProtectionView.percent(settings.dynamicBand()),
                         ProtectionView.percent(settings.staticBand()),
@@ -179,7 +179,7 @@ final class ProtectCommand extends AboutInstrument {
 
         private String commandOf(MissingProtection missing) {
             return Stream.concat(missing.command().stream(), connection().words().stream())
-                    .map(Wording::quoted)
+                    .map(Phrases::quoted)
                     .collect(Collectors.joining(" ", "tally ", ""));
         }
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.tallystick.archive.internal.TextTable;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.protection.Limit;
 import org.tallystick.client.protection.NextPhase;
 import org.tallystick.client.protection.Protection;
@@ -16,7 +17,6 @@ import org.tallystick.codecs.types.ListKind;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.TerminalSession;
-import org.tallystick.terminal.desk.Wording;
 
 /** The collar, the bands and the schedule of an instrument, in text and in JSON. */
 record ProtectionView(Tradable instrument, Protection protection) {
@@ -111,7 +111,7 @@ record ProtectionView(Tradable instrument, Protection protection) {
                         percent(settings.staticBand())
                                 + around(settings.staticBand(), protection.staticReferencePrice()));
         if (settings.minTicks() > 0) {
-            table.row("minimum width", Wording.count(settings.minTicks(), "tick"));
+            table.row("minimum width", Phrases.count(settings.minTicks(), "tick"));
         }
         if (protection.lowerBand() != ABSENT) {
             table.row("may trade", band());
@@ -144,7 +144,7 @@ record ProtectionView(Tradable instrument, Protection protection) {
         NextPhase next = protection.nextPhase();
         return next == null
                 ? "-"
-                : Wording.word(next.phase()) + " at " + time(next.timeNs())
+                : Phrases.word(next.phase()) + " at " + time(next.timeNs())
                         + (next.latestTimeNs() > next.timeNs()
                                 ? ", +" + TimeUnit.NANOSECONDS.toSeconds(next.latestTimeNs() - next.timeNs())
                                         + " s at most"

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.StringJoiner;
 import org.tallystick.archive.internal.TextTable;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.client.clearing.Safeguards;
 import org.tallystick.codecs.DecimalText;
@@ -13,7 +14,6 @@ import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.types.OutsidePrice;
 import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.JsonFields;
-import org.tallystick.terminal.desk.Wording;
 
 /** Whether a derivative's prices are fresh, with its guard, price age and budget, in text and in JSON. */
 public record SafeguardsView(ClearedInstrument instrument) {
@@ -60,7 +60,7 @@ public record SafeguardsView(ClearedInstrument instrument) {
         Safeguards it = instrument.safeguards();
         return it.heldPrice() == null
                 ? null
-                : Wording.word(it.heldKind()) + " " + it.heldPrice().toPlainString() + " held";
+                : Phrases.word(it.heldKind()) + " " + it.heldPrice().toPlainString() + " held";
     }
 
     /** Adds a row with a name and a value for each. */

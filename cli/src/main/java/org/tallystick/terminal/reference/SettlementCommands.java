@@ -1,10 +1,10 @@
 package org.tallystick.terminal.reference;
 
+import org.tallystick.base.Phrases;
 import org.tallystick.client.clearing.ClearedInstrument;
 import org.tallystick.codecs.types.ClearingKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.terminal.desk.CommandFailure;
-import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,7 +21,7 @@ public final class SettlementCommands {
         if (it.terms().kind() != kind) {
             throw new CommandFailure(
                     RejectReason.UNSUPPORTED,
-                    it.symbol() + " is a " + Wording.word(it.terms().kind()) + ", and only a " + Wording.word(kind)
+                    it.symbol() + " is a " + Phrases.word(it.terms().kind()) + ", and only a " + Phrases.word(kind)
                             + " has " + what + ".");
         }
         return new SettlementRequests(requests.instrument());

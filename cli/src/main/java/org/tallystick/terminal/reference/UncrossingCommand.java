@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.client.EventStreamReader;
@@ -20,7 +21,6 @@ import org.tallystick.terminal.desk.Amounts;
 import org.tallystick.terminal.desk.CommandFailure;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.OwnPast;
-import org.tallystick.terminal.desk.Wording;
 
 /**
  * A command that may uncross an auction. The response to an uncross has no result, so this reads it from the events.
@@ -37,7 +37,7 @@ abstract class UncrossingCommand extends AboutInstrument {
         }
 
         String text() {
-            return trades == 0 ? "nothing traded" : volume + " at " + price + " in " + Wording.count(trades, "trade");
+            return trades == 0 ? "nothing traded" : volume + " at " + price + " in " + Phrases.count(trades, "trade");
         }
     }
 
@@ -86,8 +86,8 @@ abstract class UncrossingCommand extends AboutInstrument {
     final int tellPhase(Tradable before, TradingPhase now, JsonFields json) {
         return isJson()
                 ? print(json.put("phase", now).put("previousPhase", before.phase()))
-                : print(before.symbol() + ": " + Wording.word(now)
-                        + (now == before.phase() ? "" : ", was " + Wording.word(before.phase())));
+                : print(before.symbol() + ": " + Phrases.word(now)
+                        + (now == before.phase() ? "" : ", was " + Phrases.word(before.phase())));
     }
 
     /** Prints the result as text, or adds it to the JSON. Pairs can make more than one uncross necessary. */

@@ -13,6 +13,7 @@ import org.tallystick.admin.ShardDifferences;
 import org.tallystick.admin.ShardDifferences.Difference;
 import org.tallystick.admin.ShardResults;
 import org.tallystick.admin.ShardState;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.relay.TransferAudit;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.types.RejectReason;
@@ -25,7 +26,6 @@ import org.tallystick.terminal.desk.DeskCommand;
 import org.tallystick.terminal.desk.JsonFields;
 import org.tallystick.terminal.desk.ShardAnswers;
 import org.tallystick.terminal.desk.ShardSearch;
-import org.tallystick.terminal.desk.Wording;
 import picocli.CommandLine.Command;
 
 /** {@code tally shards check}. */
@@ -85,7 +85,7 @@ final class ShardsCheckCommand extends DeskCommand {
                     .each("differences", all, ShardsCheckCommand::json));
         } else {
             all.forEach(this::tell);
-            print((all.isEmpty() ? "no difference" : Wording.count(all.size(), "difference")) + "; compared: "
+            print((all.isEmpty() ? "no difference" : Phrases.count(all.size(), "difference")) + "; compared: "
                     + (states.isEmpty() ? "no shard" : ShardResults.named(List.copyOf(states.keySet()))));
         }
         return all.isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
@@ -134,9 +134,9 @@ final class ShardsCheckCommand extends DeskCommand {
     private static String nodesOf(ShardFile.Entry shard) {
         return shard.cluster() == null
                 ? "--members "
-                        + Wording.quoted(
+                        + Phrases.quoted(
                                 shard.members().stream().map(Member::toString).collect(Collectors.joining(",")))
-                : "--dir " + Wording.quoted(shard.cluster().toString());
+                : "--dir " + Phrases.quoted(shard.cluster().toString());
     }
 
     /** The file rejects a duplicate name; this finds two names of one address. */

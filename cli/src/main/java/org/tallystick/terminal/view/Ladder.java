@@ -12,6 +12,7 @@ import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
 import org.tallystick.archive.internal.TextTable;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.protection.NextPhase;
 import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.schema.OrderNumber;
@@ -144,7 +145,7 @@ final class Ladder {
     }
 
     private String title() {
-        return instrument.symbol() + "  " + Wording.word(book.phase()) + "  last "
+        return instrument.symbol() + "  " + Phrases.word(book.phase()) + "  last "
                 + instrument.priceText(book.lastPrice()) + "  volume " + book.quantityText(book.volume());
     }
 
@@ -175,7 +176,7 @@ final class Ladder {
             return null;
         }
         String latest = timeUntil(next.latestTimeNs(), nowNs);
-        String phase = Wording.word(next.phase());
+        String phase = Phrases.word(next.phase());
         if (next.latestTimeNs() == next.timeNs()) {
             return phase + " in " + latest;
         }

@@ -2,6 +2,7 @@ package org.tallystick.terminal.view;
 
 import java.util.List;
 import java.util.Locale;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.market.MarketListener;
 import org.tallystick.client.market.ReplicaBook;
@@ -65,7 +66,7 @@ final class PublicWatch implements MarketListener {
 
     @Override
     public void onPhase(ReplicaBook book, TradingPhase previous) {
-        tell(book, Wording.word(book.phase()), json("PHASE", book).put("phase", book.phase()));
+        tell(book, Phrases.word(book.phase()), json("PHASE", book).put("phase", book.phase()));
     }
 
     private JsonFields json(String kind, ReplicaBook book) {

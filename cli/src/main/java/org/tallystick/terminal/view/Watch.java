@@ -16,6 +16,7 @@ import org.tallystick.archive.dump.DumpFilter;
 import org.tallystick.archive.dump.DumpFormat;
 import org.tallystick.archive.dump.EventTail;
 import org.tallystick.archive.dump.RowOutput;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamReader;
@@ -301,8 +302,8 @@ final class Watch {
                         RejectionNotice.of(desk.directory(), Refusal.of(reject.refusal()), reject.instrumentId());
                 tell(
                         reject.responseTo() + "_REJECTED",
-                        () -> "order " + order + ": " + Wording.word(reject.responseTo()) + " rejected ("
-                                + Wording.word(reject.reason()) + (refusal == null ? "" : ": " + refusal.clause())
+                        () -> "order " + order + ": " + Phrases.word(reject.responseTo()) + " rejected ("
+                                + Phrases.word(reject.reason()) + (refusal == null ? "" : ": " + refusal.clause())
                                 + ")",
                         json -> json.put("named", order)
                                 .put("reason", reject.reason())
@@ -345,8 +346,8 @@ final class Watch {
                         isDone ? "MASS_CANCEL" : "MASS_CANCEL_REJECTED",
                         () -> "mass cancel: "
                                 + (isDone
-                                        ? Wording.count(orders, "order")
-                                        : "rejected (" + Wording.word(report.reason()) + ")"),
+                                        ? Phrases.count(orders, "order")
+                                        : "rejected (" + Phrases.word(report.reason()) + ")"),
                         json -> isDone ? json.put("cancelled", orders) : json.put("reason", report.reason()));
             }
         }

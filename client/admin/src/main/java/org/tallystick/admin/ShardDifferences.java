@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.access.KeyTable;
 import org.tallystick.client.trading.NameDirectory;
 import org.tallystick.codecs.keys.KeyRole;
@@ -70,8 +71,7 @@ public final class ShardDifferences {
 
     /** A word as a shell takes it. */
     private static String quoted(Object word) {
-        String text = word.toString();
-        return text.matches("[\\w./:,@%+=-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+        return Phrases.quoted(word.toString());
     }
 
     private void compareRules(IntFunction<String> nodesOf) {

@@ -2,9 +2,9 @@ package org.tallystick.flow.fault;
 
 import java.util.Arrays;
 import java.util.EnumSet;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.tallystick.base.Phrases;
 
 /** What can be broken in a cluster. */
 public enum FaultKind {
@@ -29,7 +29,7 @@ public enum FaultKind {
     private static final String ALL = "all";
 
     public String label() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return Phrases.word(this);
     }
 
     public static Set<FaultKind> parse(String list) {

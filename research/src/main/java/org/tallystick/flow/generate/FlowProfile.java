@@ -1,6 +1,6 @@
 package org.tallystick.flow.generate;
 
-import java.util.Locale;
+import org.tallystick.base.Phrases;
 import org.tallystick.flow.InstrumentSpec;
 
 /** A kind of flow to generate. */
@@ -55,7 +55,7 @@ public enum FlowProfile {
     }
 
     public String label() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return Phrases.word(this);
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import org.tallystick.base.Phrases;
 import org.tallystick.base.Spelling;
 
 /** Finds the word that a calendar file means, and suggests near ones where it means none. */
@@ -38,7 +39,7 @@ final class Words {
 
     /** {@code PRE_OPEN} as {@code pre-open}. */
     static String of(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return Phrases.word(value);
     }
 
     static String nameOf(DayOfWeek day) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,6 +14,7 @@ import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 import org.agrona.sbe.MessageDecoderFlyweight;
+import org.tallystick.base.Phrases;
 import org.tallystick.client.ListReader;
 import org.tallystick.client.RequestOutcome;
 import org.tallystick.client.clearing.Asset;
@@ -98,7 +98,7 @@ public final class NameDirectory {
         public List<String> roleNames() {
             return Stream.of(Role.values())
                     .filter(this::has)
-                    .map(role -> role.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                    .map(role -> Phrases.word(role))
                     .toList();
         }
     }
