@@ -4,7 +4,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 # The length of the list. Lower it when you remove a line. Never raise it.
-allowed=1519
+allowed=1506
 
 list=.ci/lint-exempt.txt
 status=0
