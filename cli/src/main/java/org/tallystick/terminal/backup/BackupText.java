@@ -45,9 +45,7 @@ final class BackupText {
         Attachments attachments = backup.attachments();
         List<String> lines = new ArrayList<>();
         lines.add("Settings: " + (saved.files.isEmpty() ? "none" : String.join(", ", saved.files.keySet())) + "; "
-                + (saved.requiresKeys == null
-                        ? "a restore requires keys unless the log shows that none were"
-                        : AccessConfig.describe(saved.requiresKeys))
+                + (saved.requiresKeys == null ? "a restore requires keys" : AccessConfig.describe(saved.requiresKeys))
                 + ".");
         attachments.seals().forEach(seal -> lines.add(Text.of("Seal: %s, %,d events.", seal.origin(), seal.events())));
         if (attachments.seals().isEmpty()) {
