@@ -13,6 +13,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.mozilla.universalchardet.UniversalDetector;
 
 /**
@@ -68,7 +69,11 @@ public final class TextInput extends InputStream {
                 .isError()) {
             return StandardCharsets.UTF_8;
         }
-        String name = UniversalDetector.detectCharset(new ByteArrayInputStream(sample));
+        // The detector ignores no-break spaces, with which spreadsheets group digits.
+        boolean hasOnlySpaces =
+                IntStream.range(0, sample.length).allMatch(i -> sample[i] >= 0 || sample[i] == (byte) 0xA0);
+        String name =
+                hasOnlySpaces ? "WINDOWS-1252" : UniversalDetector.detectCharset(new ByteArrayInputStream(sample));
         if (name == null || !name.matches("UTF-.*|WINDOWS-125[12]|GB18030|BIG5|SHIFT_JIS|EUC-KR")) {
             throw new CharConversionException("is not UTF-8, and its encoding cannot be told" + REMEDY);
         }

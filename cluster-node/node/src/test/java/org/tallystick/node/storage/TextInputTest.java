@@ -35,6 +35,7 @@ final class TextInputTest {
         "UTF-8, a\uD83D\uDE00, 30000",
         "windows-1252, Zürich, 1",
         "windows-1252, Société Générale, 50",
+        "windows-1252, 1\u00A0810, 1",
         "windows-1251, Газпром, 1",
         "Shift_JIS, トヨタ自動車, 5",
         "GBK, 贵州茅台, 5"
