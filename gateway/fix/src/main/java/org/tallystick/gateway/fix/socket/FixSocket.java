@@ -86,6 +86,10 @@ public final class FixSocket {
     }
 
     void onSent() {
+        // A closed session has lost its filters, so MINA's report of a late empty write arrives here.
+        if (isClosed && writes.isEmpty()) {
+            return;
+        }
         outputBytes.addAndGet(-writes.remove());
         resumeIfRoom();
     }
