@@ -23,7 +23,9 @@ public abstract class ServerCommand extends TallyCommand {
 
     final CompletableFuture<Void> stop = new CompletableFuture<>();
 
-    ServerCommand() {}
+    ServerCommand() {
+        // Only the gateways' commands extend this class.
+    }
 
     /** Rejects wrong options without starting anything. The certificate is null without a key store. */
     public abstract void checkOptions(ServerCertificate certificate);

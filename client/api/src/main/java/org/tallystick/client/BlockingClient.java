@@ -157,6 +157,7 @@ public class BlockingClient<E extends Exception> implements AutoCloseable {
      * @return the reading's result
      * @throws E if the exchange rejects a list, or a page times out
      */
+    @SuppressWarnings("PMD.PreserveStackTrace") // The caller's type of failure takes only a message.
     public <T> T read(Function<ListReader, CompletableFuture<T>> reading) throws E {
         try {
             return finish(reading.apply(ListReader.of(requests)));

@@ -83,11 +83,13 @@ public record ClearingTerms(
     }
 
     /** The same parameters with timed marks. */
+    @SuppressWarnings("PMD.AssignmentInOperand")
     public ClearingTerms withMarkInterval(int intervalMs) {
         return with(builder -> builder.markIntervalMs = intervalMs);
     }
 
     /** The same parameters with another multiplier. */
+    @SuppressWarnings("PMD.AssignmentInOperand")
     public ClearingTerms withMultiplier(BigDecimal size) {
         return with(builder -> builder.multiplier = size);
     }

@@ -96,10 +96,7 @@ public final class NameDirectory {
 
         /** {@return the names of the participant's roles, in lower case, such as "all-traders"} */
         public List<String> roleNames() {
-            return Stream.of(Role.values())
-                    .filter(this::has)
-                    .map(role -> Phrases.word(role))
-                    .toList();
+            return Stream.of(Role.values()).filter(this::has).map(Phrases::word).toList();
         }
     }
 
