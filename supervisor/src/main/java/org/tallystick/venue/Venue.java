@@ -59,6 +59,9 @@ public final class Venue {
     /** A dead host costs each look at a cluster this long. */
     private static final Duration LOOK_TIMEOUT = Duration.ofSeconds(2);
 
+    /** The main class of a node on one of several hosts, as {@code cluster.properties} stores it. */
+    private static final String NODE_PROGRAM = "org.tallystick.terminal.venue.HostNode";
+
     public final Path folder;
     public final VenueFile file;
 
@@ -142,8 +145,7 @@ public final class Venue {
 
     public LocalCluster.Spread spread(int shard) {
         List<String> hosts = file.hosts.of(PartKind.NODE);
-        return new LocalCluster.Spread(
-                hosts, host == null ? -1 : hosts.indexOf(host), basePort(shard), HostNode.class.getName());
+        return new LocalCluster.Spread(hosts, host == null ? -1 : hosts.indexOf(host), basePort(shard), NODE_PROGRAM);
     }
 
     /** A shard's members, to be asked over the network with a key that this machine holds. */
