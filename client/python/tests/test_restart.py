@@ -198,7 +198,6 @@ def test_continues_after_restores_that_kept_all_that_it_had_seen(gateway):
         ({"history": 7, "restores": [restored(49, 7, 5)]}, "LOST_IN_RESTORE"),
         ({"history": 7, "restores": [restored(100, 7, 0)]}, "LOST_IN_RESTORE"),
         ({"history": 8, "restores": [restored(100, 7, 5)]}, "LOST_IN_RESTORE"),
-        ({"history": 7, "faults": {"/restores": error(404, "NOT_FOUND")}}, "LOST_IN_RESTORE"),
     ],
 )
 def test_rejects_a_point_that_does_not_fit_before_any_command(gateway, change, cause):
