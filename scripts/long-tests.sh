@@ -27,7 +27,7 @@ tests() {
         "-Dsurefire.failIfNoSpecifiedTests=false -Dtest=$5" "${sizes[@]/#/-Dtallystick.}"
 }
 
-part campaigns 50 'the methods that CI leaves out' \
+part campaigns 70 'the methods that CI leaves out' \
     mvn -B verify --fail-at-end -Darchive.skip -Dtest.forks=1 -Dgroups=campaign -Dtallystick.system.long=true
 tests flows 25 '20,000 random flows against the reference engine' \
     cluster-node/engine RandomFlowsTest,BundledFlowsTest,ListPagesTest random.flows=20000 bundled.flows=120 list.orders=1000000

@@ -73,6 +73,7 @@ public final class HostsTrial {
         }
         switch (step) {
             case "start" -> start();
+            case "firewall" -> machines.follow("## The firewall");
             case "load" -> load();
             case "lose-one" -> lose(exporter());
             case "lose-each" -> HOSTS.forEach(this::loseAndBringBack);
@@ -102,7 +103,6 @@ public final class HostsTrial {
         machines.on(Machines.DESK, "mkdir venue && scp " + FIRST + ":venue/venue.conf venue && " + UP)
                 .fails(2, Machines.DESK + ", is not one of " + FIRST);
         machines.follow("`customer` prints").says("\"price\":\"10.05\"");
-        machines.follow("## The firewall");
     }
 
     private void awaitAllUp() {

@@ -44,13 +44,13 @@ final class VenueHostsTest {
     @Test
     @Tag("alone")
     void shouldTradeAndKeepTheRecordThroughTheLossOfAHost() throws IOException {
-        run("start", "load", "lose-one", "count");
+        run("start", "firewall", "load", "lose-one", "count");
     }
 
     @Test
     @Tag("campaign")
     void shouldSurviveTheLossRestartAndReplacementOfEveryHost() throws IOException {
-        run("start", "load", "restart-leader", "restart-all", "lose-each", "replace", "count");
+        run("start", "firewall", "load", "restart-leader", "restart-all", "lose-each", "replace", "count");
     }
 
     @Test
@@ -62,7 +62,7 @@ final class VenueHostsTest {
     @Test
     @Tag("campaign")
     void shouldUpgradeTheLastReleaseHostByHostUnderLoad() throws IOException, InterruptedException {
-        run(HostsTrial.INSTALL + Release.last().launcher(), "start", "load", "upgrade", "count");
+        run(HostsTrial.INSTALL + Release.last().launcher(), "start", "load", "upgrade", "firewall", "restart-leader", "count");
     }
 
     private void run(String... steps) throws IOException {
