@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.Arrays;
 import org.agrona.AsciiSequenceView;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.DecimalText;
 
 /** Text as bytes of UTF-8 while it is put together, for rows of which there are millions: nothing is made but the bytes. */
@@ -30,12 +31,14 @@ public final class ByteText {
     private final byte[][] days = new byte[DAYS][DATE_LENGTH];
     private final int[] daysShown = new int[DAYS];
     private final AsciiSequenceView characters = new AsciiSequenceView();
+    private final UnsafeBuffer view;
     private byte[] bytes;
     private int length;
 
     /** An empty text. Its capacity in bytes grows as needed. */
     public ByteText(int capacity) {
         bytes = new byte[capacity];
+        view = new UnsafeBuffer(bytes);
         Arrays.fill(daysShown, Integer.MIN_VALUE);
     }
 
@@ -91,39 +94,8 @@ public final class ByteText {
 
     public ByteText number(long value) {
         ensure(MAX_NUMBER_LENGTH);
-        if (value == Long.MIN_VALUE) {
-            return put("-9223372036854775808");
-        }
-        long rest = value;
-        if (rest < 0) {
-            bytes[length++] = '-';
-            rest = -rest;
-        }
-        int end = length + digits(rest);
-        int at = end;
-        while (rest >= HUNDRED) {
-            long quotient = rest / HUNDRED;
-            int pair = (int) (rest - quotient * HUNDRED);
-            bytes[--at] = ONES[pair];
-            bytes[--at] = TENS[pair];
-            rest = quotient;
-        }
-        bytes[--at] = ONES[(int) rest];
-        if (rest >= 10) {
-            bytes[--at] = TENS[(int) rest];
-        }
-        length = end;
+        length += view.putLongAscii(length, value);
         return this;
-    }
-
-    private static int digits(long value) {
-        int digits = 1;
-        long power = 10;
-        while (digits < MAX_NUMBER_LENGTH - 1 && value >= power) {
-            digits++;
-            power *= 10;
-        }
-        return digits;
     }
 
     /** Appends a fixed-point number as {@link DecimalText} has it. */
@@ -285,6 +257,7 @@ public final class ByteText {
     private void ensure(int more) {
         if (length + more > bytes.length) {
             bytes = Arrays.copyOf(bytes, Math.max(length + more, 2 * bytes.length));
+            view.wrap(bytes);
         }
     }
 
