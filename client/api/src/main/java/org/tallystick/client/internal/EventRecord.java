@@ -27,15 +27,8 @@ public interface EventRecord {
     }
 
     /** One pass over a record, for one thread. */
-    interface Cursor extends AutoCloseable {
-        /**
-         * {@return how much it has read; 0 if the caller may idle}
-         *
-         * @param untilSeq it stops after the frame with this event
-         */
-        int poll(long untilSeq);
-
-        /** {@return the same without a limit} */
+    interface Cursor extends FeedSource {
+        /** {@return how much the cursor has read, without a limit; 0 if the caller may idle} */
         default int poll() {
             return poll(Long.MAX_VALUE);
         }
@@ -46,9 +39,6 @@ public interface EventRecord {
         /** {@return the last place between transactions; a backup's end if it was to begin after that} */
         Checkpoint checkpoint();
 
-        /** {@return whether it has read all that the record had when it began} */
-        boolean isCaughtUp();
-
         /**
          * {@return whether the record is known to continue the history of a place}
          *
@@ -57,8 +47,5 @@ public interface EventRecord {
         default boolean confirms(Checkpoint from) {
             return isCaughtUp() || checkpoint().nextSeq() > from.nextSeq();
         }
-
-        @Override
-        void close();
     }
 }

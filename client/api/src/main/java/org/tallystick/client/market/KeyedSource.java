@@ -12,6 +12,7 @@ import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.FrameReader;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.OutdatedSiteException;
+import org.tallystick.client.internal.FeedSource;
 import org.tallystick.client.transport.FeedQuestion;
 import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.feed.ReaderRequestKind;
@@ -57,7 +58,7 @@ final class KeyedSource implements FeedSource {
     }
 
     @Override
-    public int pollUntil(long seq) {
+    public int poll(long seq) {
         if (failure != null) {
             throw failure;
         }
@@ -67,7 +68,7 @@ final class KeyedSource implements FeedSource {
             hasBegun = true;
         }
         if (own != null) {
-            return own.pollUntil(seq);
+            return own.poll(seq);
         }
         return question == null ? readEvents(seq, greatestSeq) : awaitState(greatestSeq);
     }

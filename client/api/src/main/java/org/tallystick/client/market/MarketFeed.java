@@ -23,6 +23,7 @@ import org.tallystick.client.access.OutdatedSiteException;
 import org.tallystick.client.access.Takeovers;
 import org.tallystick.client.clearing.LedgerReplica;
 import org.tallystick.client.internal.EventRecord;
+import org.tallystick.client.internal.FeedSource;
 import org.tallystick.client.transport.GatewayAddress;
 import org.tallystick.client.transport.SiteCheck;
 import org.tallystick.codecs.InternalApi;
@@ -148,7 +149,7 @@ public final class MarketFeed implements AutoCloseable {
     @InternalApi
     public MarketFeed follow(EventRecord events, IdleStrategy waiting) {
         close();
-        source = FeedSource.of(events.read(state.checkpoint(), state));
+        source = events.read(state.checkpoint(), state);
         idle = waiting;
         state.hasReader = true;
         return this;
@@ -263,7 +264,7 @@ public final class MarketFeed implements AutoCloseable {
     private int poll(long untilSeq) {
         int work;
         try {
-            work = source == null ? 0 : source.pollUntil(untilSeq);
+            work = source == null ? 0 : source.poll(untilSeq);
         } catch (EventStreamException | AccessRefusedException e) {
             noteCaughtUp();
             throw e;

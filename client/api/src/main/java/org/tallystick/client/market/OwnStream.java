@@ -10,6 +10,7 @@ import org.tallystick.client.EventStreamException;
 import org.tallystick.client.EventStreamListener;
 import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.access.AccessRefusedException;
+import org.tallystick.client.internal.FeedSource;
 import org.tallystick.client.transport.FeedRoutes;
 import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.feed.ReaderFrame;
@@ -67,7 +68,7 @@ final class OwnStream implements FeedSource {
     }
 
     @Override
-    public int pollUntil(long seq) {
+    public int poll(long seq) {
         if (failure != null) {
             throw failure;
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemNanoClock;
 import org.tallystick.base.JvmFlags;
+import org.tallystick.client.internal.FeedSource;
 import org.tallystick.client.transport.DriverClient;
 import org.tallystick.client.transport.PublisherLine;
 
@@ -32,7 +33,7 @@ final class PublicFeedReader implements FeedSource {
     }
 
     @Override
-    public int pollUntil(long seq) {
+    public int poll(long seq) {
         untilSeq = seq;
         long nowNs = System.nanoTime();
         if (client.hasDied(nowNs)) {

@@ -8,6 +8,7 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.tallystick.base.JvmFlags;
 import org.tallystick.client.EventStreamException;
 import org.tallystick.client.Reconnection;
+import org.tallystick.client.internal.FeedSource;
 import org.tallystick.client.transport.GatewayAddress;
 import org.tallystick.client.transport.GatewayConnection;
 import org.tallystick.client.transport.Gateways;
@@ -39,7 +40,7 @@ final class RelayedPublicFeed implements FeedSource {
     }
 
     @Override
-    public int pollUntil(long seq) {
+    public int poll(long seq) {
         if (failure != null) {
             throw failure;
         }
