@@ -39,15 +39,6 @@ import org.tallystick.codecs.types.TradingPhase;
  * listener receives; {@link BlockingClient#request} waits.
  */
 public abstract class AdminRequests extends CommandWriter {
-    private final ParticipantDefinitionEncoder participant = new ParticipantDefinitionEncoder();
-    private final AccountDefinitionEncoder account = new AccountDefinitionEncoder();
-    private final InstrumentDefinitionEncoder instrument = new InstrumentDefinitionEncoder();
-    private final TradingPhaseRequestEncoder phaseRequest = new TradingPhaseRequestEncoder();
-    private final UncrossRequestEncoder uncrossRequest = new UncrossRequestEncoder();
-    private final AuctionIndicativeRequestEncoder indicativeRequest = new AuctionIndicativeRequestEncoder();
-    private final HashRequestEncoder hashRequest = new HashRequestEncoder();
-    private final SelfTradeDefaultRequestEncoder selfTradeDefault = new SelfTradeDefaultRequestEncoder();
-
     AdminRequests() {
         // Programs extend ExchangeCommands.
     }
@@ -63,9 +54,9 @@ public abstract class AdminRequests extends CommandWriter {
      * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long calendar(String name, long fromTimeNs, List<ScheduledStep> steps) {
-        CalendarRequestEncoder message = new CalendarRequestEncoder();
         return send(
-                message, () -> ScheduledStep.write(steps, message.calendar(name).fromTime(fromTimeNs)));
+                new CalendarRequestEncoder(),
+                message -> ScheduledStep.write(steps, message.calendar(name).fromTime(fromTimeNs)));
     }
 
     /**
@@ -78,8 +69,8 @@ public abstract class AdminRequests extends CommandWriter {
      */
     public long selfTradeDefault(int participantId, SelfTradePrevention mode) {
         return send(
-                selfTradeDefault,
-                () -> selfTradeDefault.participantId(participantId).selfTradePrevention(mode));
+                new SelfTradeDefaultRequestEncoder(),
+                message -> message.participantId(participantId).selfTradePrevention(mode));
     }
 
     /**
@@ -93,17 +84,14 @@ public abstract class AdminRequests extends CommandWriter {
      * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long defineParticipant(int participantId, String name, int roles, int... represents) {
-        if (!begin(participant)) {
-            return refusal();
-        }
-        participant.participantId(participantId).name(name);
-        participant.roles().clear();
-        buffer().putShort(participant.roles().offset(), (short) roles, ByteOrder.LITTLE_ENDIAN);
-        ParticipantDefinitionEncoder.RepresentsEncoder group = participant.representsCount(represents.length);
-        for (int represented : represents) {
-            group.next().participantId(represented);
-        }
-        return send(participant);
+        return send(new ParticipantDefinitionEncoder(), message -> {
+            message.participantId(participantId).name(name);
+            buffer().putShort(message.roles().clear().offset(), (short) roles, ByteOrder.LITTLE_ENDIAN);
+            ParticipantDefinitionEncoder.RepresentsEncoder group = message.representsCount(represents.length);
+            for (int represented : represents) {
+                group.next().participantId(represented);
+            }
+        });
     }
 
     /**
@@ -116,8 +104,10 @@ public abstract class AdminRequests extends CommandWriter {
      */
     public long defineAccount(int accountId, int participantId, String name) {
         return send(
-                account,
-                () -> account.accountId(accountId).participantId(participantId).name(name));
+                new AccountDefinitionEncoder(),
+                message -> message.accountId(accountId)
+                        .participantId(participantId)
+                        .name(name));
     }
 
     /**
@@ -147,9 +137,8 @@ public abstract class AdminRequests extends CommandWriter {
             long minQty,
             long maxQty) {
         return send(
-                instrument,
-                () -> instrument
-                        .instrumentId(instrumentId)
+                new InstrumentDefinitionEncoder(),
+                message -> message.instrumentId(instrumentId)
                         .tickSize(tickSize)
                         .lotSize(lotSize)
                         .minQty(minQty)
@@ -191,8 +180,7 @@ public abstract class AdminRequests extends CommandWriter {
             ClearingTerms terms) {
         requireEncodable(terms.tiers());
         requireEncodable(terms.multiplier());
-        ClearedInstrumentDefinitionEncoder message = new ClearedInstrumentDefinitionEncoder();
-        return send(message, () -> {
+        return send(new ClearedInstrumentDefinitionEncoder(), message -> {
             message.instrumentId(instrumentId)
                     .tickSize(tickSize)
                     .lotSize(lotSize)
@@ -218,8 +206,7 @@ public abstract class AdminRequests extends CommandWriter {
      */
     public long marginTerms(int instrumentId, MarginTerms terms) {
         requireEncodable(terms.tiers());
-        MarginTermsRequestEncoder message = new MarginTermsRequestEncoder();
-        return send(message, () -> terms.write(message.instrumentId(instrumentId)));
+        return send(new MarginTermsRequestEncoder(), message -> terms.write(message.instrumentId(instrumentId)));
     }
 
     /** A few tiers too many still reach the exchange, whose rejection is then on record. */
@@ -245,8 +232,9 @@ public abstract class AdminRequests extends CommandWriter {
      * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long defineAsset(int assetId, String symbol, int decimals) {
-        AssetDefinitionEncoder message = new AssetDefinitionEncoder();
-        return send(message, () -> message.newId(assetId).symbol(symbol).decimals((short) decimals));
+        return send(
+                new AssetDefinitionEncoder(),
+                message -> message.newId(assetId).symbol(symbol).decimals((short) decimals));
     }
 
     /**
@@ -257,7 +245,9 @@ public abstract class AdminRequests extends CommandWriter {
      * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long tradingPhase(int instrumentId, TradingPhase phase) {
-        return send(phaseRequest, () -> phaseRequest.instrumentId(instrumentId).phase(phase));
+        return send(
+                new TradingPhaseRequestEncoder(),
+                message -> message.instrumentId(instrumentId).phase(phase));
     }
 
     /**
@@ -270,7 +260,8 @@ public abstract class AdminRequests extends CommandWriter {
      */
     public long uncross(int instrumentId, long price) {
         return send(
-                uncrossRequest, () -> uncrossRequest.instrumentId(instrumentId).price(price));
+                new UncrossRequestEncoder(),
+                message -> message.instrumentId(instrumentId).price(price));
     }
 
     /**
@@ -280,7 +271,7 @@ public abstract class AdminRequests extends CommandWriter {
      * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long indicative(int instrumentId) {
-        return send(indicativeRequest, () -> indicativeRequest.instrumentId(instrumentId));
+        return send(new AuctionIndicativeRequestEncoder(), message -> message.instrumentId(instrumentId));
     }
 
     /**
@@ -289,7 +280,7 @@ public abstract class AdminRequests extends CommandWriter {
      * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long hash() {
-        return send(hashRequest, () -> {});
+        return send(new HashRequestEncoder(), message -> {});
     }
 
     /**
@@ -303,10 +294,9 @@ public abstract class AdminRequests extends CommandWriter {
      * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long registerKey(String participant, String client, VerifyingKey key, Set<KeyRole> roles) {
-        KeyRegistrationEncoder message = new KeyRegistrationEncoder();
         return send(
-                message,
-                () -> KeyRole.encode(
+                new KeyRegistrationEncoder(),
+                message -> KeyRole.encode(
                         KeyRole.bits(roles),
                         message.participant(participant)
                                 .client(client)
@@ -321,8 +311,7 @@ public abstract class AdminRequests extends CommandWriter {
      * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long revokeKey(VerifyingKey key) {
-        KeyRevocationEncoder message = new KeyRevocationEncoder();
-        return send(message, () -> message.publicKey(key.hex()));
+        return send(new KeyRevocationEncoder(), message -> message.publicKey(key.hex()));
     }
 
     /**
@@ -333,8 +322,7 @@ public abstract class AdminRequests extends CommandWriter {
      * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long listKeys(int fromKeyId) {
-        KeyListRequestEncoder message = new KeyListRequestEncoder();
-        return send(message, () -> message.fromKeyId(fromKeyId));
+        return send(new KeyListRequestEncoder(), message -> message.fromKeyId(fromKeyId));
     }
 
     /**
@@ -350,10 +338,9 @@ public abstract class AdminRequests extends CommandWriter {
      * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long registerToken(String sha256, String participant, Set<KeyRole> roles, String label, long createdNs) {
-        TokenRegistrationEncoder message = new TokenRegistrationEncoder();
         return send(
-                message,
-                () -> KeyRole.encode(
+                new TokenRegistrationEncoder(),
+                message -> KeyRole.encode(
                         KeyRole.bits(roles),
                         message.created(createdNs)
                                 .participant(participant)
@@ -370,8 +357,9 @@ public abstract class AdminRequests extends CommandWriter {
      * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long revokeToken(String sha256, String participant) {
-        TokenRevocationEncoder message = new TokenRevocationEncoder();
-        return send(message, () -> message.participant(participant).sha256(sha256));
+        return send(
+                new TokenRevocationEncoder(),
+                message -> message.participant(participant).sha256(sha256));
     }
 
     /**
@@ -383,8 +371,7 @@ public abstract class AdminRequests extends CommandWriter {
      * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long listTokens(int fromChange) {
-        TokenListRequestEncoder message = new TokenListRequestEncoder();
-        return send(message, () -> message.fromChange(fromChange));
+        return send(new TokenListRequestEncoder(), message -> message.fromChange(fromChange));
     }
 
     /**
@@ -396,7 +383,6 @@ public abstract class AdminRequests extends CommandWriter {
      * @return the message's sequence number; negative if nothing was sent, see {@link ExchangeSession}
      */
     public long logOut(long logInId, long expiresNs) {
-        LogOutEncoder message = new LogOutEncoder();
-        return send(message, () -> message.logInId(logInId).expires(expiresNs));
+        return send(new LogOutEncoder(), message -> message.logInId(logInId).expires(expiresNs));
     }
 }

@@ -1,5 +1,6 @@
 package org.tallystick.client;
 
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -80,11 +81,11 @@ public abstract class CommandWriter {
     }
 
     /** Writes and sends a message that is not sent often. */
-    final long send(MessageEncoderFlyweight message, Runnable fields) {
+    final <E extends MessageEncoderFlyweight> long send(E message, Consumer<E> fields) {
         if (!begin(message)) {
             return refusal();
         }
-        fields.run();
+        fields.accept(message);
         return send(message);
     }
 

@@ -49,7 +49,6 @@ public abstract class ExchangeCommands extends AdminRequests {
     private final OrderCancelReplaceRequestEncoder replace = new OrderCancelReplaceRequestEncoder();
     private final OrderReduceRequestEncoder reduce = new OrderReduceRequestEncoder();
     private final OrderMassCancelRequestEncoder massCancel = new OrderMassCancelRequestEncoder();
-    private final OrderStatusRequestEncoder status = new OrderStatusRequestEncoder();
     private int defaultAccountId = 1;
 
     // Made when they are first asked for.
@@ -351,8 +350,8 @@ public abstract class ExchangeCommands extends AdminRequests {
      */
     public long status(int accountId, long origClOrdId, long orderId, int instrumentId) {
         return send(
-                status,
-                () -> status.accountId(accountId)
+                new OrderStatusRequestEncoder(),
+                message -> message.accountId(accountId)
                         .origClOrdId(origClOrdId)
                         .orderId(orderId)
                         .instrumentId(instrumentId));

@@ -223,8 +223,7 @@ public final class ExchangeSession extends ExchangeCommands {
      */
     public long note(int numbers, boolean isRestart, long mark, byte[] text) {
         byte[] padded = padded(text);
-        SessionNoteEncoder note = new SessionNoteEncoder();
-        return send(note, () -> {
+        return send(new SessionNoteEncoder(), note -> {
             int partLength = SessionNoteEncoder.PartsEncoder.partLength();
 
             note.mark(mark).numbers(numbers).restart((short) (isRestart ? 1 : 0));
@@ -246,8 +245,7 @@ public final class ExchangeSession extends ExchangeCommands {
      */
     public long memo(int slot, byte[] text, long carryFrom) {
         byte[] padded = padded(text);
-        SessionMemoEncoder memo = new SessionMemoEncoder();
-        return send(memo, () -> {
+        return send(new SessionMemoEncoder(), memo -> {
             int partLength = SessionMemoEncoder.PartsEncoder.partLength();
             SessionMemoEncoder.PartsEncoder parts =
                     memo.carryFrom(carryFrom).memoSlot(slot).partsCount(padded.length / partLength);
