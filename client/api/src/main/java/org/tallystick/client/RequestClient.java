@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
@@ -146,11 +145,7 @@ public final class RequestClient {
      * @param done a result of {@link #submit}
      */
     public static RequestOutcome outcomeOf(CompletableFuture<RequestOutcome> done) {
-        try {
-            return done.getNow(null);
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
+        return ListReader.resultOf(done);
     }
 
     /**

@@ -126,9 +126,11 @@ public final class Mmp {
             return PolledFuture.ofResult(trader, refusal);
         }
         if (!venue.rules.has(Rules.Feature.MAKER_PROTECTION)) {
-            return failed(new TradingException(
-                    "market maker protection needs version 5 of the rules: run 'tally cluster upgrade', then call refresh().join()",
-                    RejectReason.UNSUPPORTED_RULES));
+            return PolledFuture.failed(
+                    trader,
+                    new TradingException(
+                            "market maker protection needs version 5 of the rules: run 'tally cluster upgrade', then call refresh().join()",
+                            RejectReason.UNSUPPORTED_RULES));
         }
         List<ListedMmpDecoder> protections = new ArrayList<>();
         List<ListedMmpMemberDecoder> members = new ArrayList<>();
@@ -234,25 +236,18 @@ public final class Mmp {
                 fields.accept(request);
                 result = venue.writer.command(request);
             } catch (IllegalArgumentException e) {
-                return failed(new TradingException("not sent: " + e.getMessage(), RejectReason.BAD_VALUE));
+                return PolledFuture.failed(
+                        trader, new TradingException("not sent: " + e.getMessage(), RejectReason.BAD_VALUE));
             } catch (TradingException e) {
-                return failed(e);
+                return PolledFuture.failed(trader, e);
             }
         }
-        return result < 0
-                ? PolledFuture.ofResult(trader, result)
-                : trader.mmpFutures.computeIfAbsent(result, id -> trader.newFuture());
+        return trader.answerTo(result, trader.mmpFutures);
     }
 
     private <T> CompletableFuture<T> completed(T value) {
         CompletableFuture<T> future = trader.newFuture();
         future.complete(value);
-        return future;
-    }
-
-    private <T> CompletableFuture<T> failed(TradingException cause) {
-        CompletableFuture<T> future = trader.newFuture();
-        future.completeExceptionally(cause);
         return future;
     }
 }

@@ -16,12 +16,17 @@ final class PolledFuture<T> extends CompletableFuture<T> {
 
     /** Has failed, for a result of a builder that names no dialog. */
     static <T> CompletableFuture<T> ofResult(Trader trader, long result) {
-        CompletableFuture<T> future = trader.newFuture();
         boolean isShardAway = trader.shards != null
                 && trader.lastAway != null
                 && (result == ExchangeSession.NOT_CONNECTED || result == ExchangeSession.CLOSED);
-        future.completeExceptionally(
+        return failed(
+                trader,
                 isShardAway ? ShardRoutes.away("not sent: ", trader.lastAway) : TradingException.ofResult(result));
+    }
+
+    static <T> CompletableFuture<T> failed(Trader trader, TradingException cause) {
+        CompletableFuture<T> future = trader.newFuture();
+        future.completeExceptionally(cause);
         return future;
     }
 

@@ -5,13 +5,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.tallystick.client.ExchangeSession;
+import org.tallystick.client.ListReader;
 import org.tallystick.client.RestartException;
 import org.tallystick.client.RestartPoint;
 import org.tallystick.client.access.ExchangeEndpoint;
@@ -336,10 +336,7 @@ public sealed class Trader implements AutoCloseable permits Router {
 
     /** Sends a mass cancel by conditions. Completes after the ends of its orders, and fails if it is refused. */
     public final CompletableFuture<CancelCounts> cancel(MassCancelBuilder conditions) {
-        long requestId = conditions.send();
-        return requestId < 0
-                ? PolledFuture.ofResult(this, requestId)
-                : cancelFutures.computeIfAbsent(requestId, id -> newFuture());
+        return answerTo(conditions.send(), cancelFutures);
     }
 
     /** Cancels the orders with these ids. */
@@ -397,7 +394,7 @@ public sealed class Trader implements AutoCloseable permits Router {
 
     /** Sends an alert, and completes when it is set. {@link TraderListener#onAlert} hears it trigger. */
     public final CompletableFuture<PriceAlert> place(AlertBuilder alert) {
-        return alertAnswered(alert.send());
+        return answerTo(alert.send(), alertFutures);
     }
 
     /** Cancels an alert. Fails if it does not wait any more. */
@@ -407,7 +404,7 @@ public sealed class Trader implements AutoCloseable permits Router {
                 .filter(each -> each.alerts.all().contains(alert))
                 .findFirst()
                 .orElseGet(() -> venueOf(alert.symbol()));
-        return alertAnswered(venue.writer.alert().cancel(alert.alertId()));
+        return answerTo(venue.writer.alert().cancel(alert.alertId()), alertFutures);
     }
 
     /** The alerts that wait. */
@@ -466,11 +463,7 @@ public sealed class Trader implements AutoCloseable permits Router {
     /** The same for any future, also one of {@code allOf}. Returns its value, or throws its cause. */
     public final <T> T await(CompletableFuture<T> future) {
         await(future::isDone);
-        try {
-            return future.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
+        return ListReader.resultOf(future);
     }
 
     /**
@@ -494,10 +487,11 @@ public sealed class Trader implements AutoCloseable permits Router {
         return loop.newFuture();
     }
 
-    private CompletableFuture<PriceAlert> alertAnswered(long requestId) {
+    /** The future of a request, which waits in {@code open}; a failed future if the request was not sent. */
+    <T> CompletableFuture<T> answerTo(long requestId, Map<Long, CompletableFuture<T>> open) {
         return requestId < 0
                 ? PolledFuture.ofResult(this, requestId)
-                : alertFutures.computeIfAbsent(requestId, id -> newFuture());
+                : open.computeIfAbsent(requestId, id -> newFuture());
     }
 
     VenueSession venueOf(String name) {

@@ -62,13 +62,14 @@ final class VenueMoney {
     }
 
     CompletableFuture<ListedLedger> read(Function<ExchangeSession, LedgerListing> lists) {
-        CompletableFuture<ListedLedger> result = venue.trader.newFuture();
         if (!venue.hasClearing()) {
-            result.completeExceptionally(new TradingException(
-                    "money needs version 3 of the rules: run 'tally cluster upgrade', then call refresh().join()",
-                    RejectReason.UNSUPPORTED_RULES));
-            return result;
+            return PolledFuture.failed(
+                    venue.trader,
+                    new TradingException(
+                            "money needs version 3 of the rules: run 'tally cluster upgrade', then call refresh().join()",
+                            RejectReason.UNSUPPORTED_RULES));
         }
+        CompletableFuture<ListedLedger> result = venue.trader.newFuture();
         lists.apply(session).submit(this::submit).whenComplete((ledger, cause) -> {
             if (cause == null) {
                 result.complete(ledger);
