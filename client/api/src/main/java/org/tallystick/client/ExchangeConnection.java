@@ -495,9 +495,7 @@ public final class ExchangeConnection implements AutoCloseable {
 
         @Override
         public void onBundlesTaken(boolean areTaken, boolean areRowsTaken, boolean areMarksTaken) {
-            sender.areMarkedRowsTaken(areMarksTaken);
-            sender.areRowsTaken(areRowsTaken);
-            sender.areTaken(areTaken);
+            sender.areTaken(areTaken, areRowsTaken, areMarksTaken);
         }
 
         @Override
@@ -529,12 +527,12 @@ public final class ExchangeConnection implements AutoCloseable {
         }
 
         @Override
-        public ReportRecovery recover(ReportRecovery.Session session, long fromReportSeq) {
+        public ReportRecovery recover(ReportDelivery session, long fromReportSeq) {
             return recoveries.begin(session, fromReportSeq);
         }
 
         @Override
-        public ReportRecovery defer(ReportRecovery.Session session, long fromReportSeq) {
+        public ReportRecovery defer(ReportDelivery session, long fromReportSeq) {
             return recoveries.defer(session, fromReportSeq);
         }
 
@@ -609,7 +607,7 @@ public final class ExchangeConnection implements AutoCloseable {
         @Override
         public void onLost(String detail) {
             sender.discard();
-            sender.areTaken(false);
+            sender.areTaken(false, false, false);
             sessions.forEach(dialog -> dialog.onConnectionLost(false));
             listener.onDisconnected(detail);
         }

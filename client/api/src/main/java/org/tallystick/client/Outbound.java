@@ -42,12 +42,12 @@ interface Outbound {
     void onEstablished(SessionDialog dialog);
 
     /** Begins to get a session's reports from the history; null if there is none to ask. */
-    default ReportRecovery recover(ReportRecovery.Session session, long fromReportSeq) {
+    default ReportRecovery recover(ReportDelivery session, long fromReportSeq) {
         return null;
     }
 
     /** Holds a session's reports until the result is resumed, and then recovers any that are missing. */
-    ReportRecovery defer(ReportRecovery.Session session, long fromReportSeq);
+    ReportRecovery defer(ReportDelivery session, long fromReportSeq);
 
     /** The cluster id in the key's challenge; 0 without a key. */
     default long clusterId() {

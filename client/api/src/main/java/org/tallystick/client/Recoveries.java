@@ -30,17 +30,17 @@ final class Recoveries implements AutoCloseable {
     }
 
     /** Returns null if there is no history to ask. */
-    ReportRecovery begin(ReportRecovery.Session session, long fromReportSeq) {
+    ReportRecovery begin(ReportDelivery session, long fromReportSeq) {
         EventStreamConfig config = usableHistory();
         return config == null ? null : add(session, fromReportSeq, config);
     }
 
     /** Returns a paused recovery, with or without a history. */
-    ReportRecovery defer(ReportRecovery.Session session, long fromReportSeq) {
+    ReportRecovery defer(ReportDelivery session, long fromReportSeq) {
         return add(session, fromReportSeq, usableHistory()).pause();
     }
 
-    private ReportRecovery add(ReportRecovery.Session session, long fromReportSeq, EventStreamConfig config) {
+    private ReportRecovery add(ReportDelivery session, long fromReportSeq, EventStreamConfig config) {
         ReportRecovery recovery =
                 new ReportRecovery(session, fromReportSeq, to -> config == null ? null : open(config, session, to));
         running.add(recovery);

@@ -2,6 +2,7 @@ package org.tallystick.client;
 
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.tallystick.client.transport.GapReader;
 import org.tallystick.codecs.entry.BusinessMessageRejectDecoder;
 import org.tallystick.codecs.entry.ListEndDecoder;
 import org.tallystick.codecs.entry.ListedAccountDecoder;
@@ -21,7 +22,7 @@ import org.tallystick.codecs.types.RejectReason;
  * A {@code Trader} needs the instruments before the missed reports, although the exchange sends lists after them. So delivery
  * can be <em>deferred</em>: the entries of those lists go to the listener at once, and all other reports wait for {@link #release}.
  */
-final class ReportDelivery implements ReportRecovery.Session {
+final class ReportDelivery implements GapReader.Gap {
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
 
     private final SessionDialog dialog;
@@ -261,8 +262,8 @@ final class ReportDelivery implements ReportRecovery.Session {
         }
     }
 
-    @Override
-    public void deliver(DirectBuffer report) {
+    /** Takes the next report from a recovery, alone in its buffer. */
+    void deliver(DirectBuffer report) {
         reportHeader.wrap(report, HEADER_LENGTH);
         deliver(report, header.wrap(report, 0).templateId());
     }
@@ -300,8 +301,8 @@ final class ReportDelivery implements ReportRecovery.Session {
         return true;
     }
 
-    @Override
-    public void onLost(long fromReportSeq, long nextReportSeq, long uncoveredBelow) {
+    /** A history has skipped the lost numbers from {@code uncoveredBelow} on. No history has answered for the others. */
+    void onLost(long fromReportSeq, long nextReportSeq, long uncoveredBelow) {
         long doubtfulBelow = areHistoriesExact ? uncoveredBelow : nextReportSeq;
         long from = fromReportSeq;
         if (from < missedBelow) {
@@ -346,13 +347,13 @@ final class ReportDelivery implements ReportRecovery.Session {
         }
     }
 
-    @Override
-    public long expectedSeq() {
+    /** The number of the next report that the exchange should send. */
+    long expectedSeq() {
         return reports.nextSeq();
     }
 
-    @Override
-    public void onRecovered() {
+    /** Reports may go straight to the listener again. */
+    void onRecovered() {
         recovery = null;
         // The answer to a Sequence shows what was not held.
         dialog.askSoon();

@@ -20,7 +20,7 @@ final class ReportRecovery implements AutoCloseable {
 
     private static final int STEPS_A_POLL = 256;
 
-    private final Session session;
+    private final ReportDelivery session;
     private final LongFunction<GapReader> gaps;
     private final Queue<byte[]> held = new ArrayDeque<>();
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
@@ -32,23 +32,8 @@ final class ReportRecovery implements AutoCloseable {
     private boolean isPaused;
     private boolean isClosed;
 
-    /** What it needs of the session layer. */
-    interface Session extends GapReader.Gap {
-        /** The number of the next report that the exchange should send. */
-        long expectedSeq();
-
-        /** The next report, alone in its buffer. */
-        void deliver(DirectBuffer report);
-
-        /** A history has skipped the lost numbers from {@code uncoveredBelow} on. No history has answered for the others. */
-        void onLost(long fromReportSeq, long nextReportSeq, long uncoveredBelow);
-
-        /** Reports may go straight to the listener again. */
-        void onRecovered();
-    }
-
     /** The function opens the gap before a number, or returns null if it cannot. */
-    ReportRecovery(Session session, long fromReportSeq, LongFunction<GapReader> gaps) {
+    ReportRecovery(ReportDelivery session, long fromReportSeq, LongFunction<GapReader> gaps) {
         this.session = session;
         this.gaps = gaps;
         nextSeq = fromReportSeq;

@@ -681,7 +681,7 @@ class SessionDialogTest implements Outbound, SessionListener {
     }
 
     @Override
-    public ReportRecovery defer(ReportRecovery.Session session, long fromReportSeq) {
+    public ReportRecovery defer(ReportDelivery session, long fromReportSeq) {
         return new ReportRecovery(session, fromReportSeq, to -> null).pause();
     }
 

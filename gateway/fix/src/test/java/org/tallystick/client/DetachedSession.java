@@ -29,7 +29,7 @@ public final class DetachedSession implements Outbound {
     }
 
     @Override
-    public ReportRecovery defer(ReportRecovery.Session session, long fromReportSeq) {
+    public ReportRecovery defer(ReportDelivery session, long fromReportSeq) {
         return new ReportRecovery(session, fromReportSeq, to -> null).pause();
     }
 

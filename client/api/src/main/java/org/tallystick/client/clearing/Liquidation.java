@@ -1,6 +1,7 @@
 package org.tallystick.client.clearing;
 
 import java.math.BigInteger;
+import org.agrona.sbe.MessageDecoderFlyweight;
 import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.events.ClosedOutDecoder;
 import org.tallystick.codecs.events.DeleveragedDecoder;
@@ -45,10 +46,8 @@ public record Liquidation(
                 symbol,
                 report.positionCause(),
                 report.price(),
-                Position.wide(report, LiquidationReportDecoder.changeEncodingOffset())
-                        .toBigInteger(),
-                Position.wide(report, LiquidationReportDecoder.positionEncodingOffset())
-                        .toBigInteger(),
+                quantity(report, LiquidationReportDecoder.changeEncodingOffset()),
+                quantity(report, LiquidationReportDecoder.positionEncodingOffset()),
                 report.charge());
     }
 
@@ -61,11 +60,8 @@ public record Liquidation(
      */
     public static Liquidation of(ClosedOutDecoder event, String symbol) {
         boolean isStated = event.actingVersion() >= ClosedOutDecoder.closedSinceVersion();
-        BigInteger before =
-                Position.wide(event, ClosedOutDecoder.positionEncodingOffset()).toBigInteger();
-        BigInteger closed = isStated
-                ? Position.wide(event, ClosedOutDecoder.closedEncodingOffset()).toBigInteger()
-                : before;
+        BigInteger before = quantity(event, ClosedOutDecoder.positionEncodingOffset());
+        BigInteger closed = isStated ? quantity(event, ClosedOutDecoder.closedEncodingOffset()) : before;
         long backing =
                 Position.wide(event, ClosedOutDecoder.backingEncodingOffset()).saturated();
         return new Liquidation(
@@ -86,10 +82,8 @@ public record Liquidation(
      * @param symbol the derivative's symbol
      */
     public static Liquidation of(DeleveragedDecoder event, String symbol) {
-        BigInteger before = Position.wide(event, DeleveragedDecoder.positionEncodingOffset())
-                .toBigInteger();
-        BigInteger closed =
-                Position.wide(event, DeleveragedDecoder.closedEncodingOffset()).toBigInteger();
+        BigInteger before = quantity(event, DeleveragedDecoder.positionEncodingOffset());
+        BigInteger closed = quantity(event, DeleveragedDecoder.closedEncodingOffset());
         return new Liquidation(
                 event.accountId(),
                 event.instrumentId(),
@@ -108,8 +102,7 @@ public record Liquidation(
      * @param symbol the derivative's symbol
      */
     public static Liquidation of(PositionExpiredDecoder event, String symbol) {
-        BigInteger before = Position.wide(event, PositionExpiredDecoder.positionEncodingOffset())
-                .toBigInteger();
+        BigInteger before = quantity(event, PositionExpiredDecoder.positionEncodingOffset());
         return new Liquidation(
                 event.accountId(),
                 event.instrumentId(),
@@ -134,5 +127,9 @@ public record Liquidation(
     /** {@return the side of an equivalent fill: {@code SELL} if a long was reduced, {@code BUY} if a short was} */
     public Side side() {
         return change.signum() > 0 ? Side.BUY : Side.SELL;
+    }
+
+    private static BigInteger quantity(MessageDecoderFlyweight message, int fieldOffset) {
+        return Position.wide(message, fieldOffset).toBigInteger();
     }
 }

@@ -24,15 +24,17 @@ final class SavedLedger {
         boolean isWhole = participantId == 0;
         Predicate<Integer> isOwn = accountId -> isWhole || state.owners.get(accountId.intValue()) == participantId;
         out.writeBoolean(state.isComplete);
-        writeMaps(out, key -> isWhole, state.fees, state.commonPools);
-        writeMaps(out, key -> isWhole || key == participantId, state.makerFeesPpm);
-        writeTakerFees(out, state, participantId, SavedSafeguards.write(state, isWhole, isOwn));
+        writeMap(out, key -> isWhole, state.fees);
+        writeMap(out, key -> isWhole, state.commonPools);
+        Predicate<Long> isViewer = key -> isWhole || key == participantId;
+        writeMap(out, isViewer, state.makerFeesPpm);
+        writeMap(out, isViewer, state.takerFeesPpm, SavedSafeguards.write(state, isWhole, isOwn));
         List<Integer> accounts =
                 state.accounts.keySet().stream().filter(isOwn).sorted().toList();
         out.writeInt(accounts.size());
         for (int accountId : accounts) {
             out.writeInt(accountId);
-            writeMaps(out, key -> true, state.accounts.get(accountId).amounts);
+            writeMap(out, key -> true, state.accounts.get(accountId).amounts);
         }
         out.writeInt(state.instruments.size());
         for (int instrumentId : new TreeSet<>(state.instruments.keySet())) {
@@ -79,17 +81,14 @@ final class SavedLedger {
         SavedSafeguards.read(state, safeguards);
     }
 
-    /** The format has no section for the further numbers. They follow the taker rates as those of a participant that cannot exist. */
-    private static void writeTakerFees(DataOutput out, LedgerState state, int participantId, long... further)
+    /** The format has no section for further numbers. They follow the taker rates as those of a participant that cannot exist. */
+    private static void writeMap(DataOutput out, Predicate<Long> isWanted, Long2LongHashMap map, long... further)
             throws IOException {
-        List<Long> keys = state.takerFeesPpm.keySet().stream()
-                .filter(key -> participantId == 0 || key == participantId)
-                .sorted()
-                .toList();
+        List<Long> keys = map.keySet().stream().filter(isWanted).sorted().toList();
         out.writeInt(keys.size() + further.length);
         for (long key : keys) {
             out.writeInt((int) key);
-            out.writeLong(state.takerFeesPpm.get(key));
+            out.writeLong(map.get(key));
         }
         for (long number : further) {
             out.writeInt(NOBODY);
@@ -139,18 +138,6 @@ final class SavedLedger {
         position.joinOpenInterest();
         for (int left = in.getInt(); left > 0; left--) {
             state.count(position, in.getLong(), in.get() != 0, false, in.getLong(), in.getLong());
-        }
-    }
-
-    private static void writeMaps(DataOutput out, Predicate<Long> isWanted, Long2LongHashMap... maps)
-            throws IOException {
-        for (Long2LongHashMap map : maps) {
-            List<Long> keys = map.keySet().stream().filter(isWanted).sorted().toList();
-            out.writeInt(keys.size());
-            for (long key : keys) {
-                out.writeInt((int) key);
-                out.writeLong(map.get(key));
-            }
         }
     }
 

@@ -121,18 +121,9 @@ public final class ReaderState {
     /**
      * Extracts the saved {@link MarketFeed} from a snapshot.
      *
-     * @param saved the result of {@link #save()}
+     * @param saved has the result of {@link #save()} from index 0 to the limit
      * @return bytes for {@link MarketFeed#restore}
      * @throws IllegalArgumentException if the bytes are damaged
-     */
-    public static byte[] feedOf(byte[] saved) {
-        return feedIn(ByteBuffer.wrap(saved));
-    }
-
-    /**
-     * {@return the saved {@link MarketFeed} of a snapshot in a buffer} Works like {@link #feedOf}.
-     *
-     * @param saved has the snapshot from index 0 to the limit
      */
     public static byte[] feedIn(ByteBuffer saved) {
         if (saved.limit() < FEED_OFFSET || saved.getLong(0) != MARK) {
@@ -149,7 +140,7 @@ public final class ReaderState {
     /**
      * {@return the sequence number of the last event in a saved {@link MarketFeed}}
      *
-     * @param savedFeed the result of {@link #feedOf}
+     * @param savedFeed the result of {@link #feedIn}
      */
     public static long seqOf(byte[] savedFeed) {
         return ByteBuffer.wrap(savedFeed).getLong(Long.BYTES);

@@ -53,13 +53,6 @@ public final class NameIndex<T> {
         before.stream().filter(old -> !isListed(idOf.applyAsInt(old))).forEach(this::depart);
     }
 
-    /** Removes the entry with this id from the list; does nothing if there is no such entry. */
-    public void remove(int id) {
-        if (isListed(id)) {
-            depart(byName.remove(nameOf.apply(get(id))));
-        }
-    }
-
     private boolean isListed(int id) {
         return get(id) != null && get(id).equals(byName.get(nameOf.apply(get(id))));
     }

@@ -42,18 +42,13 @@ public final class BundlingSender {
         this.link = link;
     }
 
-    /** Sets whether the exchange accepts bundles. */
-    public void areTaken(boolean takesBundles) {
+    /**
+     * Sets whether the exchange accepts bundles, bundles in the compact row encoding, and rows of orders that are flagged
+     * {@code mmp} or {@code keepOnDisconnect}.
+     */
+    public void areTaken(boolean takesBundles, boolean takesRows, boolean takesMarks) {
         isTaken = takesBundles;
-    }
-
-    /** Sets whether the exchange accepts bundles in the compact row encoding. */
-    public void areRowsTaken(boolean takesRows) {
         bundle.rows(takesRows);
-    }
-
-    /** Sets whether the exchange accepts orders flagged {@code mmp} or {@code keepOnDisconnect} as rows. */
-    public void areMarkedRowsTaken(boolean takesMarks) {
         bundle.markedRows(takesMarks);
     }
 

@@ -565,7 +565,7 @@ class OwnViewTest {
             assertThrows(IllegalArgumentException.class, () -> ReaderState.restore(Damage.of(state, random)));
             assertThrows(
                     IllegalArgumentException.class,
-                    () -> MarketFeed.restore(Damage.of(ReaderState.feedOf(state), random)));
+                    () -> MarketFeed.restore(Damage.of(ReaderState.feedIn(ByteBuffer.wrap(state)), random)));
         }
         Path segment =
                 Segment.in(folder.resolve("history/" + Venue.FIRST_FIRM)).get(0).file();
