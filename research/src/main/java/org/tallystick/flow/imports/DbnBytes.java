@@ -16,7 +16,7 @@ final class DbnBytes implements AutoCloseable {
     /** No part is longer, in bytes. */
     static final int MAX_LENGTH = 1 << 17;
 
-    private final SourceFile file;
+    final SourceFile file;
     private final byte[] buffer = new byte[2 * MAX_LENGTH];
     private final byte[] fresh = new byte[buffer.length];
     private final ByteBuffer fields = ByteBuffer.wrap(buffer).order(ByteOrder.LITTLE_ENDIAN);
@@ -108,14 +108,6 @@ final class DbnBytes implements AutoCloseable {
     /** A fault of the whole file. */
     FlowFormatException unsuitable(String problem) {
         return new FlowFormatException(file.name(), FlowFormatException.NO_ROW, problem);
-    }
-
-    long bytesRead() {
-        return file.bytesRead();
-    }
-
-    long fileLength() {
-        return file.length();
     }
 
     @Override

@@ -43,14 +43,11 @@ final class DbnReader implements MboSource {
 
     DbnReader(Path file) throws IOException {
         bytes = new DbnBytes(file);
-        boolean isDone = false;
         try {
             metadata = DbnMetadata.read(bytes);
-            isDone = true;
-        } finally {
-            if (!isDone) {
-                bytes.close();
-            }
+        } catch (FlowFormatException e) {
+            bytes.close();
+            throw e;
         }
     }
 
@@ -224,18 +221,18 @@ final class DbnReader implements MboSource {
     }
 
     @Override
-    public long number() {
+    public long row() {
         return number;
     }
 
     @Override
     public long bytesRead() {
-        return bytes.bytesRead();
+        return bytes.file.bytesRead();
     }
 
     @Override
     public long fileLength() {
-        return bytes.fileLength();
+        return bytes.file.length();
     }
 
     @Override

@@ -67,7 +67,7 @@ public final class ItchImporter extends Importer {
                 char type = messages.type();
                 market.counts.message(type, apply(type));
                 if (messages.number % MESSAGES_A_STEP == 0) {
-                    progress.onProgress("importing", messages.bytesRead(), messages.fileLength());
+                    progress.onProgress("importing", messages.file.bytesRead(), messages.file.length());
                 }
             }
         }

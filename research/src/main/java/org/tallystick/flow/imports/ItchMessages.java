@@ -16,7 +16,7 @@ final class ItchMessages implements AutoCloseable {
     /** How many messages of an old file are read to find out its version. */
     private static final int MESSAGES_TO_TELL = 1000;
 
-    private final SourceFile file;
+    final SourceFile file;
     private final byte[] message = new byte[1 << Short.SIZE];
     int length;
     long number;
@@ -120,14 +120,6 @@ final class ItchMessages implements AutoCloseable {
     /** Text without the blanks behind it. */
     String text(int at, int bytes) {
         return new String(message, at, bytes, StandardCharsets.ISO_8859_1).stripTrailing();
-    }
-
-    long bytesRead() {
-        return file.bytesRead();
-    }
-
-    long fileLength() {
-        return file.length();
     }
 
     /** A fault in the current message, named by the byte of its length. */

@@ -20,7 +20,7 @@ import org.tallystick.flow.SourceFile;
  * The lines of a log that hold JSON each. A time of receipt may stand in front of it. A list with one element a line is
  * such a log as well: its brackets and commas at the ends of lines are passed over. So are the recorder's own lines.
  */
-public final class JsonLines implements AutoCloseable {
+public class JsonLines implements AutoCloseable {
     /** Also reads single quotes, as Python prints a message. */
     static final JsonFactory JSON =
             JsonFactory.builder().enable(JsonReadFeature.ALLOW_SINGLE_QUOTES).build();

@@ -42,8 +42,7 @@ final class LobsterCheck {
         if (hasEnded) {
             file.doubt(
                     levels.row(),
-                    "the file ends here, so the messages from row "
-                            + message.rows().row() + " on have no levels");
+                    "the file ends here, so the messages from row " + message.row() + " on have no levels");
         }
         return !hasEnded;
     }
@@ -93,7 +92,7 @@ final class LobsterCheck {
     private static String describe(LobsterMessages message, long change, long shown) {
         return "the " + (message.side == Side.BUY ? "bids" : "asks") + " at "
                 + DecimalText.toString(message.price, LobsterImporter.PRICE_DECIMALS) + " change by " + shown
-                + ", but by " + change + " in row " + message.rows().row() + " of the messages";
+                + ", but by " + change + " in row " + message.row() + " of the messages";
     }
 
     /** Reports the findings after the last message. */

@@ -49,11 +49,11 @@ public final class LobsterImporter extends Importer {
                 if (book != null) {
                     book.after(message);
                 }
-                report(progress, message.rows());
+                report(progress, message.rows);
             }
-            message.passed.addTo(market.counts);
+            message.addPassedOver(market.counts);
             if (message.count() == 0) {
-                throw message.rows().fault("no message in it");
+                throw message.rows.fault("no message in it");
             }
             if (book != null) {
                 book.finish();

@@ -6,22 +6,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.tallystick.codecs.types.Side;
-import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.imports.internal.PassedOver;
+import org.tallystick.flow.imports.internal.TableReader;
 
 /**
  * Reads a LOBSTER orderbook file: row i has the best N levels of both sides after message i, each as {@code ask price, ask
  * size, bid price, bid size}. Where a side has fewer levels, sizes of 0 fill the row.
  */
-final class LobsterLevels implements AutoCloseable {
+final class LobsterLevels extends TableReader {
     private static final long CHECKSUM_BASE = 1_000_000_007;
     private static final int COLUMNS_A_LEVEL = 4;
 
     /** The price that fills a row where there are no more asks. */
     private static final long NO_ASK = 9_999_999_999L;
 
-    private final CsvRows rows;
     private final ShownSide asks;
     private final ShownSide bids;
 
@@ -138,17 +137,11 @@ final class LobsterLevels implements AutoCloseable {
     }
 
     LobsterLevels(Path file) throws IOException {
-        rows = CsvRows.open(file);
-        int columns;
-        try {
-            columns = rows.withoutHeader(LobsterLevels::names);
-            if (columns < COLUMNS_A_LEVEL || columns % COLUMNS_A_LEVEL > rows.emptyAtEnd()) {
-                throw rows.fault(columns + " columns, but an orderbook file has four for every level:"
-                        + " ask price, ask size, bid price, bid size");
-            }
-        } catch (IOException e) {
-            rows.close();
-            throw e;
+        super(file);
+        int columns = withoutHeader(LobsterLevels::names);
+        if (columns < COLUMNS_A_LEVEL || columns % COLUMNS_A_LEVEL > rows.emptyAtEnd()) {
+            throw closing(rows.fault(columns + " columns, but an orderbook file has four for every level:"
+                    + " ask price, ask size, bid price, bid size"));
         }
         asks = new ShownSide(Side.SELL, columns / COLUMNS_A_LEVEL);
         bids = new ShownSide(Side.BUY, columns / COLUMNS_A_LEVEL);
@@ -170,7 +163,7 @@ final class LobsterLevels implements AutoCloseable {
     boolean next(LobsterMessages message) throws FlowFormatException {
         isUndone = false;
         while (rows.next()) {
-            boolean mayBeFiller = rows.row() - droppedRows < message.rows().row();
+            boolean mayBeFiller = rows.row() - droppedRows < message.row();
             if (!mayBeFiller || !PassedOver.saysNothing(rows, 0, 1, 2, 3)) {
                 checksumBefore = checksum;
                 checksum = 0;
@@ -182,10 +175,6 @@ final class LobsterLevels implements AutoCloseable {
             }
         }
         return false;
-    }
-
-    long row() {
-        return rows.row();
     }
 
     /** Whether the row has the levels of the row before. */
@@ -268,10 +257,5 @@ final class LobsterLevels implements AutoCloseable {
         }
         long price = rows.wholeNumber(column - 1);
         return price > 0 && price != NO_ASK ? -1 : 0;
-    }
-
-    @Override
-    public void close() throws IOException {
-        rows.close();
     }
 }

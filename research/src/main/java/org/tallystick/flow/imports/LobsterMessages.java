@@ -9,10 +9,10 @@ import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
-import org.tallystick.flow.imports.internal.PassedOver;
+import org.tallystick.flow.imports.internal.TableReader;
 
 /** Reads a LOBSTER message file, one event a line: {@code time,type,order id,size,price,direction}. */
-final class LobsterMessages implements AutoCloseable {
+final class LobsterMessages extends TableReader {
     static final int NEW = 1;
     static final int PARTIAL_CANCEL = 2;
     static final int DELETE = 3;
@@ -37,9 +37,6 @@ final class LobsterMessages implements AutoCloseable {
 
     private static final int[] CONTENT = {TYPE, ORDER_ID, SIZE, PRICE};
 
-    final PassedOver passed;
-    private final CsvRows rows;
-
     /** Nanoseconds since midnight. */
     long timeNs;
 
@@ -52,19 +49,8 @@ final class LobsterMessages implements AutoCloseable {
     Side side;
 
     LobsterMessages(Path file) throws IOException {
-        passed = new PassedOver(file);
-        rows = CsvRows.open(file);
-        try {
-            rows.withoutHeader(fields -> fields == MORE_COLUMNS.size() ? MORE_COLUMNS : COLUMNS);
-        } catch (IOException e) {
-            rows.close();
-            throw e;
-        }
-    }
-
-    /** The table, to say where it is and what is wrong with it. */
-    CsvRows rows() {
-        return rows;
+        super(file);
+        withoutHeader(fields -> fields == MORE_COLUMNS.size() ? MORE_COLUMNS : COLUMNS);
     }
 
     /** How many messages have been read. */
@@ -138,10 +124,5 @@ final class LobsterMessages implements AutoCloseable {
             throw rows.unexpected(column, expected);
         }
         return number;
-    }
-
-    @Override
-    public void close() throws IOException {
-        rows.close();
     }
 }

@@ -53,7 +53,7 @@ final class LobsterOutlook {
                     named.put(messages.orderId, sum < 0 ? Long.MAX_VALUE : sum);
                 }
             }
-            rows = messages.rows().row();
+            rows = messages.row();
         }
         areIdsRising = areRising(added);
         if (areIdsRising) {

@@ -13,7 +13,6 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.FlowRow;
-import org.tallystick.flow.imports.internal.PassedOver;
 import org.tallystick.flow.imports.mbo.OrderMessage;
 import org.tallystick.flow.imports.mbo.VenueEvents;
 import org.tallystick.flow.run.FlowRun;
@@ -96,18 +95,18 @@ public final class MboImporter extends Importer {
     protected void read(ImportedMarket into, FlowRun.Listener progress) throws IOException {
         market = into;
         events = new VenueEvents(into);
-        PassedOver passed = new PassedOver(file);
-        try (MboSource opened = DbnReader.isDbn(file) ? new DbnReader(file) : new MboTable(file, format, passed)) {
+
+        try (MboSource opened = DbnReader.isDbn(file) ? new DbnReader(file) : new MboTable(file, format)) {
             source = opened;
             while (source.next(record)) {
                 apply();
-                if (source.number() % MESSAGES_A_STEP == 0) {
+                if (source.row() % MESSAGES_A_STEP == 0) {
                     progress.onProgress("importing", source.bytesRead(), source.fileLength());
                 }
             }
         }
         events.end();
-        passed.addTo(market.counts);
+        source.addPassedOver(market.counts);
     }
 
     private void apply() throws IOException {
@@ -264,17 +263,12 @@ public final class MboImporter extends Importer {
     }
 
     private Book findBook() {
-        Map<String, Book> publishers = books.get(record.symbol);
-        if (publishers == null) {
-            publishers = new HashMap<>();
-            books.put(record.symbol, publishers);
-        }
-        Book book = publishers.get(record.publisher);
-        if (book == null) {
-            book = new Book(symbols.isEmpty() || symbols.contains(record.symbol) || symbols.contains(venueSymbol()));
-            publishers.put(record.publisher, book);
-        }
-        return book;
+        return books.computeIfAbsent(record.symbol, symbol -> new HashMap<>())
+                .computeIfAbsent(record.publisher, publisher -> new Book(isWanted()));
+    }
+
+    private boolean isWanted() {
+        return symbols.isEmpty() || symbols.contains(record.symbol) || symbols.contains(venueSymbol());
     }
 
     private String venueSymbol() {

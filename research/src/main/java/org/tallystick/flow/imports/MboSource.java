@@ -12,7 +12,10 @@ interface MboSource extends AutoCloseable {
     FlowFormatException unexpected(String field, String expected);
 
     /** Number of the current record, from 1. */
-    long number();
+    long row();
+
+    /** Reports the fillers and the unknown columns of a table. */
+    default void addPassedOver(ImportCounts counts) {}
 
     /** Bytes read so far of the file as it is on disk. */
     long bytesRead();

@@ -7,13 +7,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.tallystick.codecs.DecimalText;
-import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.imports.MboImporter.PriceFormat;
 import org.tallystick.flow.imports.internal.PassedOver;
+import org.tallystick.flow.imports.internal.TableReader;
 
 /** Market by order as a CSV table. Columns are found by name; others are passed over. */
-final class MboTable implements MboSource {
+final class MboTable extends TableReader implements MboSource {
     private static final List<String> COLUMNS = List.of(
             "ts_event",
             "ts_recv",
@@ -52,24 +52,13 @@ final class MboTable implements MboSource {
     private static final Set<String> UNUSED = PassedOver.names("rtype channel_id ts_in_delta sequence ts_out length");
     private static final int[] CONTENT = {ORDER_ID, PRICE, SIZE, ACTION};
 
-    private final PassedOver passed;
-    private final CsvRows rows;
     private PriceFormat format;
 
-    MboTable(Path file, PriceFormat format, PassedOver passed) throws IOException {
-        this.passed = passed;
+    MboTable(Path file, PriceFormat format) throws IOException {
+        super(file);
         this.format = format;
-        this.rows = CsvRows.open(file);
-        boolean isDone = false;
-        try {
-            rows.readHeaderWith(COLUMNS, REQUIRED);
-            passed.columns(rows, COLUMNS, UNUSED);
-            isDone = true;
-        } finally {
-            if (!isDone) {
-                rows.close();
-            }
-        }
+        readHeader(COLUMNS, REQUIRED);
+        passed.columns(rows, COLUMNS, UNUSED);
     }
 
     @Override
@@ -184,25 +173,5 @@ final class MboTable implements MboSource {
     public FlowFormatException unexpected(String field, String expected) {
         int column = COLUMNS.indexOf(field);
         return rows.unexpected(column == SYMBOL && rows.isEmpty(SYMBOL) ? INSTRUMENT_ID : column, expected);
-    }
-
-    @Override
-    public long number() {
-        return rows.row();
-    }
-
-    @Override
-    public long bytesRead() {
-        return rows.bytesRead();
-    }
-
-    @Override
-    public long fileLength() {
-        return rows.fileLength();
-    }
-
-    @Override
-    public void close() throws IOException {
-        rows.close();
     }
 }

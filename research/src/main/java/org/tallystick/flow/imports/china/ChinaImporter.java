@@ -179,13 +179,13 @@ public final class ChinaImporter extends Importer {
                 String symbol = source.symbol();
                 if (symbol != null && (wanted.isEmpty() || wanted.contains(symbol))) {
                     RecordedTick tick = source.tick();
-                    tick.tradesRow = isTrades ? (int) Math.min(source.rows().row(), Integer.MAX_VALUE) : 0;
+                    tick.tradesRow = isTrades ? (int) Math.min(source.row(), Integer.MAX_VALUE) : 0;
                     ticks.computeIfAbsent(symbol, key -> new ArrayList<>()).add(tick);
                     checkMemory(path);
                 } else {
                     market.counts.message(source.type(), Outcome.OTHER_SYMBOL);
                 }
-                report(progress, source.rows());
+                report(progress, source.rows);
             }
             source.addPassedOver(market.counts);
         }

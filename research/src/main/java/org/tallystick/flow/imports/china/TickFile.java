@@ -18,13 +18,12 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
-import org.tallystick.flow.imports.ImportCounts;
 import org.tallystick.flow.imports.Importer;
 import org.tallystick.flow.imports.china.RecordedTick.Kind;
 import org.tallystick.flow.imports.internal.PassedOver;
 
 /** Reads one table of tick-by-tick data of Shanghai or Shenzhen. */
-final class TickFile implements TickSource {
+final class TickFile extends TickSource {
     static final ZoneId ZONE = ZoneId.of("Asia/Shanghai");
 
     private static final int SYMBOL_LENGTH = 6;
@@ -49,12 +48,9 @@ final class TickFile implements TickSource {
             PassedOver.names("Channel ChannelNo OrderChannel TradeChannel TradeChan OrderIndex TradeIndex DataStatus"
                     + " TradeMoney TradeAmount MDStreamID SecurityIDSource SendingTime LocalTime SeqNo");
 
-    private final PassedOver passed;
-    private final List<String> columns;
     private final TickTable table;
     private final String onlySymbol;
     private final LocalDate date;
-    final CsvRows rows;
 
     /**
      * Opens a table in front of its first row.
@@ -63,35 +59,15 @@ final class TickFile implements TickSource {
      * @param date the day of times without a date, or null if they have one
      */
     TickFile(Path file, TickTable table, String onlySymbol, LocalDate date) throws IOException {
+        super(file, table.columns(file), List.of(), UNUSED, CONTENT);
         this.table = table;
         this.onlySymbol = onlySymbol;
         this.date = date;
-        this.passed = new PassedOver(file);
-        this.columns = table.columns(file);
-        this.rows = CsvRows.open(file);
-        rows.readHeaderWith(columns, List.of());
-        rows.expectThreeDecimals();
-    }
-
-    @Override
-    public boolean next() throws FlowFormatException {
-        return passed.next(rows, CONTENT);
-    }
-
-    @Override
-    public void addPassedOver(ImportCounts counts) {
-        passed.columns(rows, columns, UNUSED);
-        passed.addTo(counts);
-    }
-
-    @Override
-    public CsvRows rows() {
-        return rows;
     }
 
     /** The instrument of the row. Programs that take symbols for numbers drop their zeros, and write 1.0 for 000001. */
     @Override
-    public String symbol() throws FlowFormatException {
+    String symbol() throws FlowFormatException {
         int column = TickColumn.SYMBOL.ordinal();
         if (rows.isEmpty(column) && onlySymbol != null) {
             return onlySymbol;
@@ -112,7 +88,7 @@ final class TickFile implements TickSource {
 
     /** Type of the row as the exchange calls it; a table of Shanghai's trades has no other rows. */
     @Override
-    public char type() throws FlowFormatException {
+    char type() throws FlowFormatException {
         return table == TickTable.SHANGHAI_TRADES ? 'T' : letter(TickColumn.TYPE, typesOf(table));
     }
 
@@ -127,7 +103,7 @@ final class TickFile implements TickSource {
     }
 
     @Override
-    public RecordedTick tick() throws FlowFormatException {
+    RecordedTick tick() throws FlowFormatException {
         char type = type();
         RecordedTick tick = switch (type) {
             case 'T', 'F' -> trade(type);
@@ -297,10 +273,5 @@ final class TickFile implements TickSource {
                 (int) (ms / 100_000 % 100),
                 (int) (ms / 1000 % 100),
                 (int) (ms % 1000) * 1_000_000);
-    }
-
-    @Override
-    public void close() throws IOException {
-        rows.close();
     }
 }

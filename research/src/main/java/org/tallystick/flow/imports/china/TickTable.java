@@ -154,20 +154,12 @@ public enum TickTable {
 
     /** How a file of this table is written, for people. */
     public String form(Path file) throws IOException {
-        try (TickFile source = new TickFile(file, this, null, null)) {
-            return source.rows.form();
-        }
+        return new TickFile(file, this, null, null).form();
     }
 
     /** Reads a file of this table as that of any instrument and day, and returns the number of its rows. */
     public long check(Path file) throws IOException {
-        try (TickFile source = new TickFile(file, this, "SYMBOL", LocalDate.of(2000, 1, 1))) {
-            while (source.next()) {
-                source.symbol();
-                source.tick();
-            }
-            return source.rows.row();
-        }
+        return new TickFile(file, this, "SYMBOL", LocalDate.of(2000, 1, 1)).check();
     }
 
     /** What a table lacks. The instrument may be missing where a file has only one. */

@@ -8,17 +8,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import org.agrona.CloseHelper;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
-import org.tallystick.flow.imports.ImportCounts;
 import org.tallystick.flow.imports.Importer;
 import org.tallystick.flow.imports.china.RecordedTick.Kind;
 import org.tallystick.flow.imports.internal.PassedOver;
 
 /** Reads a table of orders or of trades in the layout of the vendor Wind, which is the same for both exchanges. */
-public final class WindFile implements TickSource {
+public final class WindFile extends TickSource {
     // Wind's code, day, time, number, type, side, price, quantity; in trades also the seller and the buyer.
     private static final List<String> ORDERS = List.of("万得代码", "自然日", "时间", "交易所委托号", "委托类型", "委托代码", "委托价格", "委托数量");
     private static final List<String> TRADES =
@@ -43,23 +41,13 @@ public final class WindFile implements TickSource {
     // The exchange's code, Wind's number of an order, and a side that trades leave blank.
     private static final Set<String> UNUSED = PassedOver.names("交易所代码 委托编号 委托代码");
 
-    private final PassedOver passed;
-    private final CsvRows rows;
     private final boolean isTrades;
     private final ChinaExchange exchange;
 
     WindFile(Path file, boolean isTrades, ChinaExchange exchange) throws IOException {
+        super(file, isTrades ? TRADES : ORDERS, isTrades ? TRADES : ORDERS, UNUSED, isTrades ? OF_TRADE : OF_ORDER);
         this.isTrades = isTrades;
         this.exchange = exchange;
-        this.passed = new PassedOver(file);
-        this.rows = CsvRows.open(file);
-        try {
-            rows.readHeaderWith(isTrades ? TRADES : ORDERS, isTrades ? TRADES : ORDERS);
-        } catch (FlowFormatException e) {
-            CloseHelper.quietClose(rows);
-            throw e;
-        }
-        rows.expectThreeDecimals();
     }
 
     /**
@@ -70,21 +58,12 @@ public final class WindFile implements TickSource {
     public record Table(boolean isTrades, ChinaExchange exchange) {
         /** Reads a file of this table, and returns the number of its rows. */
         public long check(Path file) throws IOException {
-            try (WindFile source = new WindFile(file, isTrades, exchange)) {
-                while (source.next()) {
-                    if (source.symbol() != null) {
-                        source.tick();
-                    }
-                }
-                return source.rows.row();
-            }
+            return new WindFile(file, isTrades, exchange).check();
         }
 
         /** How a file of this table is written, for people. */
         public String form(Path file) throws IOException {
-            try (WindFile source = new WindFile(file, isTrades, exchange)) {
-                return source.rows.form();
-            }
+            return new WindFile(file, isTrades, exchange).form();
         }
 
         @Override
@@ -118,23 +97,7 @@ public final class WindFile implements TickSource {
     }
 
     @Override
-    public boolean next() throws FlowFormatException {
-        return passed.next(rows, isTrades ? OF_TRADE : OF_ORDER);
-    }
-
-    @Override
-    public void addPassedOver(ImportCounts counts) {
-        passed.columns(rows, isTrades ? TRADES : ORDERS, UNUSED);
-        passed.addTo(counts);
-    }
-
-    @Override
-    public CsvRows rows() {
-        return rows;
-    }
-
-    @Override
-    public String symbol() throws FlowFormatException {
+    String symbol() throws FlowFormatException {
         String code = rows.text(CODE);
         if (exchangeOf(code) == null || !Importer.isRecordedSymbol(withoutExchange(code))) {
             throw rows.unexpected(CODE, "a code like 000001.SZ or 600000.SH");
@@ -144,7 +107,7 @@ public final class WindFile implements TickSource {
 
     /** The exchange's letter for the row. Shanghai's trades have a zero byte in place of one. */
     @Override
-    public char type() throws FlowFormatException {
+    char type() throws FlowFormatException {
         boolean isShanghai = exchangeOf(rows.text(CODE)) == ChinaExchange.SHANGHAI;
         String type = letter(TYPE);
         if (isTrades) {
@@ -163,7 +126,7 @@ public final class WindFile implements TickSource {
     }
 
     @Override
-    public RecordedTick tick() throws FlowFormatException {
+    RecordedTick tick() throws FlowFormatException {
         char type = type();
         LocalTime clock = clock();
         RecordedTick tick = switch (type) {
@@ -234,10 +197,5 @@ public final class WindFile implements TickSource {
             throw rows.unexpected(column, "a whole number");
         }
         return number;
-    }
-
-    @Override
-    public void close() throws IOException {
-        rows.close();
     }
 }

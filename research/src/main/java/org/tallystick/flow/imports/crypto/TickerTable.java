@@ -13,18 +13,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.agrona.CloseHelper;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.RowDetail.Recorded;
 import org.tallystick.flow.imports.ImportCounts;
 import org.tallystick.flow.imports.JsonLines;
-import org.tallystick.flow.imports.internal.PassedOver;
 import org.tallystick.flow.imports.internal.SideFile;
+import org.tallystick.flow.imports.internal.TableReader;
 
 /** Tardis's {@code derivative_ticker}, a history of funding rates, or Binance's candles of mark or index prices. */
-final class TickerTable implements Ticker.Source {
+final class TickerTable extends TableReader implements Ticker.Source {
     private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
 
     /** These pay on the hour, and their tickers do not say so. */
@@ -67,8 +66,6 @@ final class TickerTable implements Ticker.Source {
         }
     }
 
-    private final PassedOver passed;
-    private final CsvRows rows;
     private final Set<Recorded.Kind> kinds;
     private final TickerFile.Options options;
     private final boolean hasHeader;
@@ -89,11 +86,11 @@ final class TickerTable implements Ticker.Source {
     /** Opens a table; {@code kinds} says what the prices of candles are, and {@code history} may be null. */
     TickerTable(SideFile file, Set<Recorded.Kind> kinds, FundingHeader history, TickerFile.Options options)
             throws IOException {
+        super(file.path);
         this.file = file;
         this.kinds = kinds;
         this.history = history;
         this.options = options;
-        passed = new PassedOver(file.path);
         List<String> header = history != null
                 ? history.columns()
                 : CsvRows.headerOf(
@@ -107,17 +104,12 @@ final class TickerTable implements Ticker.Source {
                         .filter(each -> header.stream().anyMatch(name -> CsvRows.isSameName(each.columns.get(0), name)))
                         .findFirst()
                         .orElse(Layout.TICKER);
-        rows = CsvRows.open(file.path);
-        try {
-            if (header.isEmpty()) {
-                rows.withoutHeader(this::bareColumns);
-            } else {
-                rows.readHeaderWith(names(), history == null ? layout.required : List.of());
-            }
-        } catch (FlowFormatException e) {
-            CloseHelper.quietClose(rows);
-            throw e;
+        if (header.isEmpty()) {
+            withoutHeader(this::bareColumns);
+        } else {
+            readHeader(names(), history == null ? layout.required : List.of());
         }
+
         rows.expectThreeDecimals();
         hasSymbol = !header.isEmpty() && rows.has(column("symbol"));
         hasHeader = !header.isEmpty();
@@ -283,16 +275,6 @@ final class TickerTable implements Ticker.Source {
     }
 
     @Override
-    public long row() {
-        return rows.row();
-    }
-
-    @Override
-    public FlowFormatException fault(String problem) {
-        return rows.rowFault(problem);
-    }
-
-    @Override
     public void addPassedOver(ImportCounts counts) {
         passed.columns(rows, names(), history == null ? List.of() : history.unused());
         passed.addTo(counts);
@@ -308,10 +290,5 @@ final class TickerTable implements Ticker.Source {
         if (layout == Layout.CANDLES && kinds.contains(Recorded.Kind.MARK) && !counts.remarks.contains(remark)) {
             counts.remarks.add(remark);
         }
-    }
-
-    @Override
-    public void close() throws IOException {
-        rows.close();
     }
 }

@@ -7,17 +7,16 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.agrona.CloseHelper;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.imports.ImportCounts;
 import org.tallystick.flow.imports.crypto.VenueRecord.Kind;
-import org.tallystick.flow.imports.internal.PassedOver;
+import org.tallystick.flow.imports.internal.TableReader;
 import org.tallystick.flow.imports.kinds.OtherData;
 
 /** A table of trades that goes with price levels: Tardis's {@code trades}, or Binance's trades or aggregates. */
-final class TradeTable implements VenueSource {
+final class TradeTable extends TableReader implements VenueSource {
     private static final List<String> TARDIS = names("price amount timestamp side symbol id exchange local_timestamp");
     private static final List<String> TRADES = names("id price qty quote_qty time is_buyer_maker is_best_match symbol");
     private static final List<String> AGGREGATES = names(
@@ -28,8 +27,6 @@ final class TradeTable implements VenueSource {
 
     private static final long HASH_BASE = 1_000_000_007;
 
-    private final PassedOver passed;
-    private final CsvRows rows;
     private final String onlySymbol;
     private final ExchangeSuffix suffix;
     private final List<String> columns;
@@ -47,8 +44,8 @@ final class TradeTable implements VenueSource {
 
     /** Opens a table; {@code onlySymbol} is asked for the instrument if no column names it. */
     TradeTable(Path file, CryptoFormat format, SymbolOfFile onlySymbol, ExchangeSuffix suffix) throws IOException {
+        super(file);
         this.suffix = suffix;
-        this.passed = new PassedOver(file);
         Matcher bare = BARE.matcher(OtherData.beginning(file));
         boolean isBare = format == CryptoFormat.BINANCE && bare.lookingAt();
         boolean isAggregate = isBare
@@ -58,7 +55,6 @@ final class TradeTable implements VenueSource {
         // In each layout, the quantity follows the price and the side follows the time.
         price = columns.indexOf("price");
         time = columns.indexOf(format == CryptoFormat.TARDIS ? "side" : "is_buyer_maker") - 1;
-        rows = CsvRows.open(file);
         try {
             if (format.formOf(file).isPresent()) {
                 throw rows.fault("has " + format + ", not trades");
@@ -78,8 +74,7 @@ final class TradeTable implements VenueSource {
             symbol = isBare ? -1 : find("symbol");
             this.onlySymbol = symbol < 0 ? onlySymbol.get() : null;
         } catch (IOException e) {
-            CloseHelper.quietClose(rows);
-            throw e;
+            throw closing(e);
         }
         rows.expectThreeDecimals();
         exchange = find("exchange");
@@ -133,33 +128,8 @@ final class TradeTable implements VenueSource {
     }
 
     @Override
-    public long row() {
-        return rows.row();
-    }
-
-    @Override
-    public FlowFormatException fault(String problem) {
-        return rows.rowFault(problem);
-    }
-
-    @Override
     public void addPassedOver(ImportCounts counts) {
         passed.columns(rows, columns, List.of("base_qty"));
         passed.addTo(counts);
-    }
-
-    @Override
-    public long bytesRead() {
-        return rows.bytesRead();
-    }
-
-    @Override
-    public long fileLength() {
-        return rows.fileLength();
-    }
-
-    @Override
-    public void close() throws IOException {
-        rows.close();
     }
 }

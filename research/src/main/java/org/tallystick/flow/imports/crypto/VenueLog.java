@@ -30,7 +30,7 @@ import org.tallystick.flow.imports.crypto.VenueRecord.Kind;
 import org.tallystick.flow.imports.internal.PassedOver;
 
 /** A log of Binance's depth and trade streams or of Bitstamp's live orders, with one message a line. */
-final class VenueLog implements VenueSource {
+final class VenueLog extends JsonLines implements VenueSource {
     static final Pattern ORDER_EVENT = Pattern.compile("order_(created|changed|deleted)");
 
     private static final Pattern MARKS =
@@ -60,7 +60,6 @@ final class VenueLog implements VenueSource {
     boolean hasTickers;
 
     private final PassedOver passed;
-    private final JsonLines lines;
     private final CryptoFormat format;
 
     /** The messages of the current line that are still to come. */
@@ -81,30 +80,30 @@ final class VenueLog implements VenueSource {
 
     /** Opens a log; {@code onlySymbol} names the instrument if no message does. */
     VenueLog(Path file, CryptoFormat format, String onlySymbol) throws FlowFormatException {
+        super(file, MARKS);
         this.file = file;
         this.format = format;
         this.symbol = onlySymbol;
         this.passed = new PassedOver(file);
-        this.lines = new JsonLines(file, MARKS);
     }
 
     @Override
     public boolean next(VenueRecord record) throws IOException {
         while (!bids.hasNext() && !asks.hasNext()) {
             while (ofLine.isEmpty()) {
-                if (!lines.next()) {
+                if (!next()) {
                     return false;
                 }
-                readLine(lines, ofLine);
+                readLine(this, ofLine);
             }
             JsonNode line = ofLine.remove();
             if (format == CryptoFormat.BITSTAMP ? readOrder(line, record) : readBinance(line, record)) {
-                lines.onMessage();
+                onMessage();
                 if (record.price != null) {
                     return true;
                 }
             } else {
-                lines.onOther();
+                onOther();
                 boolean isTicker = format == CryptoFormat.BINANCE
                         && TickerJson.EVENT.equals(line.findPath("e").asText());
                 hasTickers |= isTicker;
@@ -182,7 +181,7 @@ final class VenueLog implements VenueSource {
         if (stream.contains("@")) {
             return stream.split("@", -1)[0].toUpperCase(Locale.ROOT);
         }
-        Matcher named = NAMED.matcher(lines.inFront());
+        Matcher named = NAMED.matcher(inFront());
         return named.find() ? named.group(1).toUpperCase(Locale.ROOT) : symbol;
     }
 
@@ -226,7 +225,7 @@ final class VenueLog implements VenueSource {
     private boolean readOrder(JsonNode line, VenueRecord record) throws FlowFormatException {
         JsonNode event = line.findParent("event");
         Matcher kind = ORDER_EVENT.matcher(
-                event == null ? lines.inFront() : event.get("event").asText());
+                event == null ? inFront() : event.get("event").asText());
         if (!kind.find()) {
             return false;
         }
@@ -263,7 +262,7 @@ final class VenueLog implements VenueSource {
 
     /** The time in front of the message: seconds since 1970, whose decimals may lack the point. */
     private long receivedNs(long otherwise) {
-        Matcher time = RECEIVED.matcher(lines.inFront());
+        Matcher time = RECEIVED.matcher(inFront());
         long ns = time.find() ? DecimalText.parse(time.group(1) + '.' + time.group(2) + '0', 9) : -1;
         return ns < 0 ? otherwise : ns;
     }
@@ -299,39 +298,14 @@ final class VenueLog implements VenueSource {
     }
 
     private FlowFormatException unexpected(String name, JsonNode value, String expected) {
-        return fault(name + " \"" + JsonLines.shown(value.asText()) + "\" is not " + expected);
-    }
-
-    @Override
-    public long row() {
-        return lines.row();
-    }
-
-    @Override
-    public FlowFormatException fault(String problem) {
-        return lines.fault(problem);
+        return fault(name + " \"" + shown(value.asText()) + "\" is not " + expected);
     }
 
     @Override
     public void addPassedOver(ImportCounts counts) {
-        counts.remarks.addAll(lines.remarks());
+        counts.remarks.addAll(remarks());
         counts.remark("messages of other channels, skipped", others);
         counts.remark("trades outside the book, such as those of the insurance fund, skipped", offBook);
         passed.addTo(counts);
-    }
-
-    @Override
-    public long bytesRead() {
-        return lines.bytesRead();
-    }
-
-    @Override
-    public long fileLength() {
-        return lines.fileLength();
-    }
-
-    @Override
-    public void close() throws IOException {
-        lines.close();
     }
 }

@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.agrona.CloseHelper;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
@@ -18,9 +17,10 @@ import org.tallystick.flow.imports.Importer;
 import org.tallystick.flow.imports.crypto.VenueRecord.Kind;
 import org.tallystick.flow.imports.internal.ContractKind;
 import org.tallystick.flow.imports.internal.PassedOver;
+import org.tallystick.flow.imports.internal.TableReader;
 
 /** A table of one of the {@link CryptoFormat}s. Columns are found by name; others are skipped. */
-final class VenueTable implements VenueSource {
+final class VenueTable extends TableReader implements VenueSource {
     private static final int SYMBOL = 0;
     private static final int TIME = 1;
     private static final int PRICE = 2;
@@ -54,12 +54,10 @@ final class VenueTable implements VenueSource {
     private static final int[] OF_LEVEL = {PRICE, QTY, SIDE};
     private static final int[] OF_BOOK = {TIME, FIRST_LEVEL, FIRST_LEVEL + 2};
 
-    private final PassedOver passed;
     private final ExchangeSuffix suffix;
     private final CryptoFormat format;
     private final String onlySymbol;
     private final String fileName;
-    private final CsvRows rows;
     private final boolean hasSymbol;
     private final boolean hasExchange;
     private final boolean hasId;
@@ -71,7 +69,7 @@ final class VenueTable implements VenueSource {
 
     /** Opens a table; {@code onlySymbol} names the instrument if no column does. */
     VenueTable(Path file, CryptoFormat format, String onlySymbol, ExchangeSuffix suffix) throws IOException {
-        this.passed = new PassedOver(file);
+        super(file);
         this.fileName = String.valueOf(file.getFileName());
         this.suffix = suffix;
         this.format = format;
@@ -85,13 +83,8 @@ final class VenueTable implements VenueSource {
                 columns.addAll(List.of(side + "price", side + "amount"));
             }
         }
-        rows = CsvRows.open(file);
-        try {
-            rows.readHeaderWith(columns, isWide ? CryptoFormat.WIDE : format.required);
-        } catch (FlowFormatException e) {
-            CloseHelper.quietClose(rows);
-            throw e;
-        }
+        readHeader(columns, isWide ? CryptoFormat.WIDE : format.required);
+
         rows.expectThreeDecimals();
         passed.columns(
                 rows, columns.stream().filter(name -> !name.startsWith("no_")).toList(), UNUSED);
@@ -186,36 +179,11 @@ final class VenueTable implements VenueSource {
     }
 
     @Override
-    public long row() {
-        return rows.row();
-    }
-
-    @Override
-    public FlowFormatException fault(String problem) {
-        return rows.rowFault(problem);
-    }
-
-    @Override
     public void addPassedOver(ImportCounts counts) {
         passed.addTo(counts);
         // Where columns are missing, the name helps: Binance begins it with the symbol, and Tardis with the venue.
         boolean isCoinMargined =
                 !hasSymbol && ContractKind.of("", fileName.replaceFirst("(_[^-_.]+).*", "$1")) == ContractKind.INVERSE;
         counts.recordedAt(suffix.firstOr(isCoinMargined ? "binance-delivery" : fileName.split("_", -1)[0]));
-    }
-
-    @Override
-    public long bytesRead() {
-        return rows.bytesRead();
-    }
-
-    @Override
-    public long fileLength() {
-        return rows.fileLength();
-    }
-
-    @Override
-    public void close() throws IOException {
-        rows.close();
     }
 }
