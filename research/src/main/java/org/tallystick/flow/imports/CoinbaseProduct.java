@@ -11,7 +11,6 @@ import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.imports.CoinbaseMessage.Field;
 import org.tallystick.flow.imports.CoinbaseMessage.Resting;
-import org.tallystick.flow.imports.crypto.StaleOrders;
 import org.tallystick.flow.imports.crypto.StreamRepairs;
 import org.tallystick.flow.imports.internal.SideFile;
 
@@ -121,15 +120,15 @@ final class CoinbaseProduct {
 
     private void compare(CoinbaseMessage message, long order) {
         if (check != null && !hasGap && order <= lastListed) {
-            check.compare(message, market.price(instrument(), order), market.qty(instrument, order));
+            check.compare(message, book().price(order), book().qty(order));
         }
     }
 
     private boolean isAsListed(long order, Listed listed) {
         return order != NO_ORDER
-                && market.side(instrument, order) == listed.side
-                && market.price(instrument, order) == listed.price
-                && market.qty(instrument, order) >= listed.size
+                && book().side(order) == listed.side
+                && book().price(order) == listed.price
+                && book().qty(order) >= listed.size
                 && listed.size > 0;
     }
 
@@ -164,7 +163,7 @@ final class CoinbaseProduct {
     /** An order that rests did not trade, so those that it crosses have ended in a gap. */
     private void cancelStale(Side side, long price) {
         if (hasGap && price > 0) {
-            StaleOrders.cancelCrossed(market, instrument(), side, price);
+            market.cancelCrossed(instrument(), side, price);
         }
     }
 
@@ -173,6 +172,10 @@ final class CoinbaseProduct {
             instrument = market.define(InstrumentSpec.of(symbol, priceDecimals, 1, sizeDecimals, 1));
         }
         return instrument;
+    }
+
+    private RecordedBook book() {
+        return market.book(instrument());
     }
 
     private Outcome match(CoinbaseMessage message) throws FlowFormatException {
@@ -193,15 +196,15 @@ final class CoinbaseProduct {
     private Outcome change(CoinbaseMessage message) throws FlowFormatException {
         UUID id = message.id(Field.ORDER_ID);
         long order = orders.getValue(id);
-        long qty = order == NO_ORDER ? 0 : market.qty(instrument, order);
+        long qty = order == NO_ORDER ? 0 : book().qty(order);
         if (qty == 0) {
             return Outcome.UNKNOWN_ORDER;
         }
         long size = size(message, message.has(Field.NEW_SIZE) ? Field.NEW_SIZE : Field.SIZE);
         long executed = message.has(Field.OLD_SIZE) ? Math.max(0, size(message, Field.OLD_SIZE) - qty) : 0;
         Field field = message.has(Field.NEW_PRICE) ? Field.NEW_PRICE : Field.PRICE;
-        long price = message.has(field) ? message.number(field, priceDecimals) : market.price(instrument, order);
-        Side side = market.side(instrument, order);
+        long price = message.has(field) ? message.number(field, priceDecimals) : book().price(order);
+        Side side = book().side(order);
         Outcome outcome;
         if (size <= executed) {
             outcome = market.cancel(instrument, order);
@@ -227,7 +230,7 @@ final class CoinbaseProduct {
     }
 
     private void forgetIfEnded(UUID id, long order) {
-        if (order != NO_ORDER && market.qty(instrument, order) == 0) {
+        if (order != NO_ORDER && book().qty(order) == 0) {
             orders.removeKey(id);
         }
     }

@@ -33,9 +33,6 @@ public final class ImportedMarket implements AutoCloseable {
     /** Ids of recorded orders that cannot keep theirs begin here. */
     static final long FIRST_NEW_ID = 3L << 61;
 
-    /** In place of a price where there is no level. */
-    public static final long NO_LEVEL = RecordedBook.NO_LEVEL;
-
     private static final long NS_A_DAY = TimeUnit.DAYS.toNanos(1);
     private static final long END_OF_1970_NS = TimeUnit.DAYS.toNanos(365);
 
@@ -135,58 +132,9 @@ public final class ImportedMarket implements AutoCloseable {
         return instruments.conclude(instrument -> books.get(instrument).isSpread);
     }
 
-    /** Side of an order, null if it is not in the book. */
-    public Side side(int instrument, long id) {
-        RecordedOrder order = books.get(instrument).getOpen(id);
-        return order == null ? null : order.side();
-    }
-
-    /** Price of an order, 0 if it is not in the book. */
-    public long price(int instrument, long id) {
-        RecordedOrder order = books.get(instrument).getOpen(id);
-        return order == null ? 0 : order.price();
-    }
-
-    /** Open quantity of an order, 0 if it is not in the book. */
-    public long qty(int instrument, long id) {
-        RecordedOrder order = books.get(instrument).getOpen(id);
-        return order == null ? 0 : order.qty();
-    }
-
-    /** When an order that is in the book took its place there. */
-    public long enteredNs(int instrument, long id) {
-        return books.get(instrument).getOpen(id).enteredNs;
-    }
-
-    /** Whether {@link #fill} has ended an order, and the format has yet to say so. */
-    public boolean isJustFilled(int instrument, long id) {
-        RecordedOrder order = books.get(instrument).get(id);
-        return order != null && !order.isOpen();
-    }
-
-    /** Recorded id of the order that trades first on a side that is not empty. */
-    public long firstOrder(int instrument, Side side) {
-        return books.get(instrument).first(side).id;
-    }
-
-    /** Open quantity of all orders of a price, 0 if there is none. */
-    long levelQty(int instrument, Side side, long price) {
-        return books.get(instrument).levelQty(side, price);
-    }
-
-    /** Best price of a side, {@link #NO_LEVEL} if it is empty. */
-    public long bestPrice(int instrument, Side side) {
-        return books.get(instrument).bestPrice(side);
-    }
-
-    /** The next price with orders that is worse than this one, {@link #NO_LEVEL} if there is none. */
-    public long nextPrice(int instrument, Side side, long price) {
-        return books.get(instrument).nextPrice(side, price);
-    }
-
-    /** Recorded ids of the orders of a price, first in the queue first. */
-    public long[] ordersAt(int instrument, Side side, long price) {
-        return books.get(instrument).ordersAt(side, price);
+    /** The orders of an instrument, to be read. */
+    public RecordedBook book(int instrument) {
+        return books.get(instrument);
     }
 
     /** Sets the phase. {@code CLOSED} ends the day: all orders expire, and the next day may use their ids. */
@@ -272,6 +220,14 @@ public final class ImportedMarket implements AutoCloseable {
     public void cancelStale(int instrument, long id) {
         counts.staleOrders++;
         cancel(instrument, id);
+    }
+
+    /** Cancels the orders with which an order of this side and price would trade. That order rests, so they are gone. */
+    public void cancelCrossed(int instrument, Side side, long price) {
+        RecordedBook book = books.get(instrument);
+        while (book.crosses(side, price)) {
+            cancelStale(instrument, book.firstOrder(RecordedBook.other(side)));
+        }
     }
 
     /**
@@ -371,7 +327,7 @@ public final class ImportedMarket implements AutoCloseable {
     private void trade(int instrument, RecordedOrder order, long qty) {
         long aggressorId = nextAggressorId++;
         begin(FlowAction.NEW, instrument);
-        row.side = order.side() == Side.BUY ? Side.SELL : Side.BUY;
+        row.side = RecordedBook.other(order.side());
         row.tif = TimeInForce.IOC;
         write(aggressorId, order.price(), Math.min(qty, order.qty()));
         expect(aggressorId, order, order.price(), qty, false);

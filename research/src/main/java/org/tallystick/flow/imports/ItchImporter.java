@@ -182,7 +182,7 @@ public final class ItchImporter extends Importer {
         int instrument = stock.instrument;
         long id = message.number(11, 8);
         return switch (type) {
-            case 'E' -> market.execute(instrument, id, market.price(instrument, id), message.number(19, 4));
+            case 'E' -> market.execute(instrument, id, market.book(instrument).price(id), message.number(19, 4));
             case 'C' -> market.execute(instrument, id, message.number(32, 4), message.number(19, 4));
             case 'X' -> market.reduce(instrument, id, message.number(19, 4));
             case 'D' -> market.cancel(instrument, id);
@@ -192,7 +192,7 @@ public final class ItchImporter extends Importer {
 
     /** The new order has a reference of its own and never the place of the old one. */
     private Outcome replaceOrder(int instrument, long id) throws IOException {
-        Side side = market.side(instrument, id);
+        Side side = market.book(instrument).side(id);
         if (side == null) {
             return Outcome.UNKNOWN_ORDER;
         }

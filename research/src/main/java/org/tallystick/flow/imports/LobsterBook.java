@@ -18,6 +18,7 @@ final class LobsterBook implements AutoCloseable {
     private static final int INSTRUMENT = LobsterImporter.INSTRUMENT;
 
     private final ImportedMarket market;
+    private final RecordedBook book;
     private final LobsterOutlook outlook;
     private final LobsterLevels levels;
     private final LobsterCheck check;
@@ -32,6 +33,7 @@ final class LobsterBook implements AutoCloseable {
 
     LobsterBook(ImportedMarket market, Path messages, SideFile orderbook) throws IOException {
         this.market = market;
+        this.book = market.book(INSTRUMENT);
         this.outlook = new LobsterOutlook(messages);
         this.levels = new LobsterLevels(orderbook.path);
         this.check = new LobsterCheck(orderbook, levels, messages, outlook.rows);
@@ -83,30 +85,28 @@ final class LobsterBook implements AutoCloseable {
         if (first > last) {
             return;
         }
-        long price = first == 0
-                ? market.bestPrice(INSTRUMENT, shown.side)
-                : market.nextPrice(INSTRUMENT, shown.side, shown.prices[first - 1]);
+        long price = first == 0 ? book.bestPrice(shown.side) : book.nextPrice(shown.side, shown.prices[first - 1]);
         for (int i = first; i < shown.count && i <= last + 1; i++) {
             price = removeUntil(shown, price, shown.prices[i]);
             long qty = 0;
             if (price == shown.prices[i]) {
-                qty = market.levelQty(INSTRUMENT, shown.side, price);
-                price = market.nextPrice(INSTRUMENT, shown.side, price);
+                qty = book.levelQty(shown.side, price);
+                price = book.nextPrice(shown.side, price);
             }
             if (qty != shown.sizes[i] || shown.isNew(i)) {
                 fit(shown.side, shown.prices[i], shown.sizes[i]);
             }
         }
         if (last + 1 >= shown.count && shown.isWhole()) {
-            removeUntil(shown, price, ImportedMarket.NO_LEVEL);
+            removeUntil(shown, price, RecordedBook.NO_LEVEL);
         }
     }
 
     /** Removes the levels from one price on that are better than another, and returns the price behind them. */
     private long removeUntil(ShownSide shown, long from, long end) {
         long price = from;
-        while (price != ImportedMarket.NO_LEVEL && (end == ImportedMarket.NO_LEVEL || shown.isBetter(price, end))) {
-            long next = market.nextPrice(INSTRUMENT, shown.side, price);
+        while (price != RecordedBook.NO_LEVEL && (end == RecordedBook.NO_LEVEL || shown.isBetter(price, end))) {
+            long next = book.nextPrice(shown.side, price);
             fit(shown.side, price, 0);
             price = next;
         }
@@ -118,11 +118,11 @@ final class LobsterBook implements AutoCloseable {
      * goes first: if it stayed, no order behind it could be executed.
      */
     private void fit(Side side, long price, long shownQty) {
-        long[] ids = market.ordersAt(INSTRUMENT, side, price);
+        long[] ids = book.ordersAt(side, price);
         long excess = -shownQty;
         long room = shownQty;
         for (long id : ids) {
-            long qty = market.qty(INSTRUMENT, id);
+            long qty = book.qty(id);
             excess += qty;
             room -= Math.min(qty, outlook.named(id));
         }
@@ -131,7 +131,7 @@ final class LobsterBook implements AutoCloseable {
         for (int i = 0; i < candidates.size() && room > 0; i++) {
             long id = candidates.getLong(i);
             long qty = outlook.named(id);
-            if (qty <= room && market.side(INSTRUMENT, id) == null) {
+            if (qty <= room && book.side(id) == null) {
                 arrived.addLong(id);
                 room -= qty;
                 excess += qty;
@@ -156,19 +156,19 @@ final class LobsterBook implements AutoCloseable {
     private long takeUnnamed(long[] ids, long qty) {
         long left = qty;
         for (long id : ids) {
-            if (left > 0 && market.qty(INSTRUMENT, id) == left && outlook.named(id) == 0) {
+            if (left > 0 && book.qty(id) == left && outlook.named(id) == 0) {
                 left -= take(id, left);
             }
         }
         for (int i = 0; i < ids.length && left > 0; i++) {
-            long unnamed = market.qty(INSTRUMENT, ids[i]) - outlook.named(ids[i]);
+            long unnamed = book.qty(ids[i]) - outlook.named(ids[i]);
             left -= take(ids[i], Math.min(left, unnamed));
         }
         return left;
     }
 
     private long take(long id, long most) {
-        long qty = Math.min(market.qty(INSTRUMENT, id), most);
+        long qty = Math.min(book.qty(id), most);
         if (qty <= 0) {
             return 0;
         }
@@ -187,16 +187,16 @@ final class LobsterBook implements AutoCloseable {
      */
     private void findOrder(LobsterMessages message) {
         long id = message.orderId;
-        if (market.side(INSTRUMENT, id) == null) {
+        if (book.side(id) == null) {
             long qty = outlook.named(id);
-            qty -= takeUnnamed(market.ordersAt(INSTRUMENT, message.side, message.price), qty);
+            qty -= takeUnnamed(book.ordersAt(message.side, message.price), qty);
             if (qty > 0) {
                 addUnseen(id, message.side, message.price, qty);
             }
         }
-        Side side = market.side(INSTRUMENT, id);
+        Side side = book.side(id);
         if (message.type == LobsterMessages.EXECUTION && side != null) {
-            giveWay(id, market.ordersAt(INSTRUMENT, side, market.price(INSTRUMENT, id)));
+            giveWay(id, book.ordersAt(side, book.price(id)));
         }
     }
 

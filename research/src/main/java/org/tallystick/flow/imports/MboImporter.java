@@ -232,13 +232,11 @@ public final class MboImporter extends Importer {
      * date: what it has at a price that would trade now is gone.
      */
     private Outcome addTop(int instrument, Side side, long price) {
-        Side other = side == Side.BUY ? Side.SELL : Side.BUY;
-        long best = market.bestPrice(instrument, other);
-        if (best != ImportedMarket.NO_LEVEL && (side == Side.BUY ? price >= best : price <= best)) {
-            market.clear(instrument, other);
+        if (market.book(instrument).crosses(side, price)) {
+            market.clear(instrument, RecordedBook.other(side));
         }
         // Venues may number both sides alike.
-        boolean isFree = market.side(instrument, record.orderId) == null;
+        boolean isFree = market.book(instrument).side(record.orderId) == null;
         return market.add(instrument, isFree ? record.orderId : levelId(), side, price, size());
     }
 

@@ -10,9 +10,9 @@ import org.tallystick.codecs.types.TradingPhase;
  * The recorded orders of one instrument, in the priority that the engine gives them: by price, then by time. It trusts
  * its caller with ids, prices and quantities.
  */
-final class RecordedBook {
+public final class RecordedBook {
     /** In place of a price where there is no level. */
-    static final long NO_LEVEL = Long.MIN_VALUE;
+    public static final long NO_LEVEL = Long.MIN_VALUE;
 
     private static final long[] NO_ORDERS = {};
 
@@ -258,16 +258,53 @@ final class RecordedBook {
         return best == null ? null : best.first;
     }
 
+    /** Side of an order, null if it is not in the book. */
+    public Side side(long id) {
+        RecordedOrder order = getOpen(id);
+        return order == null ? null : order.side();
+    }
+
+    /** Price of an order, 0 if it is not in the book. */
+    public long price(long id) {
+        RecordedOrder order = getOpen(id);
+        return order == null ? 0 : order.price();
+    }
+
+    /** Open quantity of an order, 0 if it is not in the book. */
+    public long qty(long id) {
+        RecordedOrder order = getOpen(id);
+        return order == null ? 0 : order.qty();
+    }
+
+    /** When an order that is in the book took its place there. */
+    public long enteredNs(long id) {
+        return getOpen(id).enteredNs;
+    }
+
+    /** Whether {@link ImportedMarket#fill} has ended an order, and the format has yet to say so. */
+    public boolean isJustFilled(long id) {
+        RecordedOrder order = get(id);
+        return order != null && !order.isOpen();
+    }
+
+    /** Recorded id of the order that trades first on a side that is not empty. */
+    public long firstOrder(Side side) {
+        return first(side).id;
+    }
+
+    /** Open quantity of all orders of a price, 0 if there is none. */
     long levelQty(Side side, long price) {
         RecordedLevel level = ladder(side).get(price);
         return level == null ? 0 : level.qty;
     }
 
-    long bestPrice(Side side) {
+    /** Best price of a side, {@link #NO_LEVEL} if it is empty. */
+    public long bestPrice(Side side) {
         return price(ladder(side).best());
     }
 
-    long nextPrice(Side side, long price) {
+    /** The next price with orders that is worse than this one, {@link #NO_LEVEL} if there is none. */
+    public long nextPrice(Side side, long price) {
         return price(ladder(side).below(price));
     }
 
@@ -276,7 +313,7 @@ final class RecordedBook {
     }
 
     /** Ids of the orders of a price, first in the queue first. */
-    long[] ordersAt(Side side, long price) {
+    public long[] ordersAt(Side side, long price) {
         RecordedLevel level = ladder(side).get(price);
         if (level == null) {
             return NO_ORDERS;
@@ -291,6 +328,21 @@ final class RecordedBook {
             ids[i] = order.id;
         }
         return ids;
+    }
+
+    /** Whether an order of this side and price would trade. */
+    public boolean crosses(Side side, long price) {
+        RecordedLevel best = ladder(other(side)).best();
+        return best != null && (side == Side.BUY ? price >= best.price : price <= best.price);
+    }
+
+    /** Whether the best bid reaches the best ask. */
+    public boolean isCrossed() {
+        return bids.best() != null && crosses(Side.BUY, bids.best().price);
+    }
+
+    public static Side other(Side side) {
+        return side == Side.BUY ? Side.SELL : Side.BUY;
     }
 
     private PriceLadder ladder(Side side) {

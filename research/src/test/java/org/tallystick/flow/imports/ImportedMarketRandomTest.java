@@ -77,23 +77,24 @@ final class ImportedMarketRandomTest {
             case 7, 8 -> market.cancel(instrument, id);
             case 9 -> market.reduce(instrument, id, qty());
             case 10, 11, 12 -> {
-                final Side now = market.side(instrument, id);
+                final Side now = market.book(instrument).side(id);
                 if (now != null) {
                     final boolean isSamePrice = random.nextBoolean();
-                    final long price = isSamePrice ? market.price(instrument, id) : price(instrument, now);
+                    final long price = isSamePrice ? market.book(instrument).price(id) : price(instrument, now);
                     market.modify(instrument, id, now, price, qty());
                 }
             }
-            case 13, 14 -> market.execute(instrument, id, market.price(instrument, id), qty());
+            case 13, 14 ->
+                market.execute(instrument, id, market.book(instrument).price(id), qty());
             case 15, 16, 17 -> {
-                final long best = market.bestPrice(instrument, side);
-                if (best != ImportedMarket.NO_LEVEL) {
-                    market.execute(instrument, market.ordersAt(instrument, side, best)[0], best, qty());
+                final long best = market.book(instrument).bestPrice(side);
+                if (best != RecordedBook.NO_LEVEL) {
+                    market.execute(instrument, market.book(instrument).ordersAt(side, best)[0], best, qty());
                 }
             }
             case 18 -> {
                 final long qty = qty();
-                market.fill(instrument, id, market.price(instrument, id), qty);
+                market.fill(instrument, id, market.book(instrument).price(id), qty);
                 market.settle(instrument, id, qty);
             }
             default -> rareStep(instrument, side);
@@ -112,8 +113,8 @@ final class ImportedMarketRandomTest {
     /** A price that does not cross the book, which the recorded exchange would not have let rest. */
     private long price(final int instrument, final Side side) {
         final boolean isBuy = side == Side.BUY;
-        final long other = market.bestPrice(instrument, isBuy ? Side.SELL : Side.BUY);
-        final long limit = other == ImportedMarket.NO_LEVEL ? middle(instrument) : other;
+        final long other = market.book(instrument).bestPrice(isBuy ? Side.SELL : Side.BUY);
+        final long limit = other == RecordedBook.NO_LEVEL ? middle(instrument) : other;
         return limit + (isBuy ? -1 : 1) * (1 + random.nextInt(PRICES));
     }
 
@@ -131,11 +132,11 @@ final class ImportedMarketRandomTest {
         final List<String> rows = new ArrayList<>();
         for (int i = 0; i < INSTRUMENTS; i++) {
             for (final Side side : SIDES) {
-                for (long price = market.bestPrice(i, side);
-                        price != ImportedMarket.NO_LEVEL;
-                        price = market.nextPrice(i, side, price)) {
-                    for (final long id : market.ordersAt(i, side, price)) {
-                        final long qty = market.qty(i, id);
+                for (long price = market.book(i).bestPrice(side);
+                        price != RecordedBook.NO_LEVEL;
+                        price = market.book(i).nextPrice(side, price)) {
+                    for (final long id : market.book(i).ordersAt(side, price)) {
+                        final long qty = market.book(i).qty(id);
                         rows.add(String.format(
                                 "I%d,%s,%d,%d,%d,%d", i, side == Side.BUY ? "B" : "S", price, id, qty, qty));
                     }

@@ -19,7 +19,7 @@ import org.tallystick.codecs.types.TradingPhase;
 /** What happens to a recorded book, and the rows that it becomes. Orders buy unless a test says that they sell. */
 final class ImportedMarketTest {
     private static final long AGGRESSOR = ImportedMarket.FIRST_AGGRESSOR_ID;
-    private static final long NO_LEVEL = ImportedMarket.NO_LEVEL;
+    private static final long NO_LEVEL = RecordedBook.NO_LEVEL;
 
     @TempDir
     private Path folder;
@@ -47,7 +47,7 @@ final class ImportedMarketTest {
     }
 
     private void executes(final long id, final long qty) {
-        assertEquals(Outcome.MAPPED, market.execute(abc, id, market.price(abc, id), qty));
+        assertEquals(Outcome.MAPPED, market.execute(abc, id, market.book(abc).price(id), qty));
     }
 
     /** The last rows, without their times and the symbol. */
@@ -107,12 +107,12 @@ final class ImportedMarketTest {
         buys(3, 1000, 10);
 
         market.modify(abc, 1, Side.BUY, 1000, 9);
-        assertArrayEquals(new long[] {1, 2, 3}, market.ordersAt(abc, Side.BUY, 1000));
+        assertArrayEquals(new long[] {1, 2, 3}, market.book(abc).ordersAt(Side.BUY, 1000));
         market.modify(abc, 1, Side.BUY, 1000, 10);
-        assertArrayEquals(new long[] {2, 3, 1}, market.ordersAt(abc, Side.BUY, 1000));
+        assertArrayEquals(new long[] {2, 3, 1}, market.book(abc).ordersAt(Side.BUY, 1000));
         market.modify(abc, 2, Side.BUY, 999, 10);
         market.modify(abc, 2, Side.BUY, 1000, 10);
-        assertArrayEquals(new long[] {3, 1, 2}, market.ordersAt(abc, Side.BUY, 1000));
+        assertArrayEquals(new long[] {3, 1, 2}, market.book(abc).ordersAt(Side.BUY, 1000));
     }
 
     /** The rest of it would trade with the next order, which the recording does not say. */
@@ -124,7 +124,7 @@ final class ImportedMarketTest {
         executes(1, 15);
 
         assertLastRows("NEW," + AGGRESSOR + ",S,LIMIT,IOC,10.00,10");
-        assertEquals(20, market.levelQty(abc, Side.BUY, 1000));
+        assertEquals(20, market.book(abc).levelQty(Side.BUY, 1000));
     }
 
     @Test
@@ -156,7 +156,7 @@ final class ImportedMarketTest {
 
     @Test
     void shouldTellTheLevelsFromTheBestPrice() {
-        assertEquals(NO_LEVEL, market.bestPrice(abc, Side.BUY));
+        assertEquals(NO_LEVEL, market.book(abc).bestPrice(Side.BUY));
         long id = 0;
         for (final long price : new long[] {1000, 990, 1005, 995, 980, 1000}) {
             buys(++id, price, 7);
@@ -165,18 +165,18 @@ final class ImportedMarketTest {
 
         assertLevels(Side.BUY, 1005, 1000, 995, 990, 980);
         assertLevels(Side.SELL, 1080, 1090, 1095, 1100, 1105);
-        assertEquals(995, market.nextPrice(abc, Side.BUY, 999));
-        assertEquals(1095, market.nextPrice(abc, Side.SELL, 1091));
-        assertEquals(14, market.levelQty(abc, Side.BUY, 1000));
-        assertEquals(0, market.levelQty(abc, Side.BUY, 999));
-        assertEquals(0, market.ordersAt(abc, Side.BUY, 999).length);
+        assertEquals(995, market.book(abc).nextPrice(Side.BUY, 999));
+        assertEquals(1095, market.book(abc).nextPrice(Side.SELL, 1091));
+        assertEquals(14, market.book(abc).levelQty(Side.BUY, 1000));
+        assertEquals(0, market.book(abc).levelQty(Side.BUY, 999));
+        assertEquals(0, market.book(abc).ordersAt(Side.BUY, 999).length);
     }
 
     private void assertLevels(final Side side, final long... prices) {
-        long price = market.bestPrice(abc, side);
+        long price = market.book(abc).bestPrice(side);
         for (final long expected : prices) {
             assertEquals(expected, price);
-            price = market.nextPrice(abc, side, price);
+            price = market.book(abc).nextPrice(side, price);
         }
         assertEquals(NO_LEVEL, price);
     }
@@ -185,10 +185,10 @@ final class ImportedMarketTest {
     void shouldTellWhatIsOpen() {
         buys(1, 1000, 10);
         executes(1, 4);
-        assertEquals(6, market.qty(abc, 1));
+        assertEquals(6, market.book(abc).qty(1));
         executes(1, 6);
-        assertEquals(0, market.qty(abc, 1));
-        assertEquals(0, market.qty(abc, 2));
+        assertEquals(0, market.book(abc).qty(1));
+        assertEquals(0, market.book(abc).qty(2));
     }
 
     @Test
@@ -196,7 +196,7 @@ final class ImportedMarketTest {
         buys(1, 1000, 10);
         market.phase(abc, TradingPhase.CLOSED);
 
-        assertEquals(NO_LEVEL, market.bestPrice(abc, Side.BUY));
+        assertEquals(NO_LEVEL, market.book(abc).bestPrice(Side.BUY));
         sells(1, 990, 5);
         assertLastRows("PHASE,,,CLOSED,,,", "PHASE,,,PRE_OPEN,,,", "NEW,1,S,LIMIT,,9.90,5");
     }
@@ -232,8 +232,8 @@ final class ImportedMarketTest {
 
         assertEquals(Outcome.MAPPED, market.clear(abc, Side.BUY));
 
-        assertEquals(NO_LEVEL, market.bestPrice(abc, Side.BUY));
-        assertEquals(10, market.qty(abc, 4));
+        assertEquals(NO_LEVEL, market.book(abc).bestPrice(Side.BUY));
+        assertEquals(10, market.book(abc).qty(4));
         buys(1, 999, 10);
         assertLastRows("CANCEL,2,,,,,", "CANCEL,3,,,,,", "CANCEL,1,,,,,", "NEW,1,B,LIMIT,,9.99,10");
     }

@@ -279,7 +279,7 @@ public final class ChinaImporter extends Importer {
                     decimals,
                     exchange,
                     exchange == ChinaExchange.SHANGHAI ? MarketableOrders.restore(day) : day,
-                    side == null ? null : new TradeCheck(side, market, instrument, symbol, decimals, day)));
+                    side == null ? null : new TradeCheck(side, market.book(instrument), symbol, decimals, day)));
         }
         return days;
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.flow.FlowFormatException;
-import org.tallystick.flow.imports.ImportedMarket;
+import org.tallystick.flow.imports.RecordedBook;
 import org.tallystick.flow.imports.internal.PriceCheck;
 import org.tallystick.flow.imports.internal.SideFile;
 
@@ -20,8 +20,7 @@ final class TradeCheck {
     private static final int LONG_SILENCE_ORDERS = 100;
 
     private final SideFile file;
-    private final ImportedMarket market;
-    private final int instrument;
+    private final RecordedBook book;
     private final String symbol;
     private final int decimals;
     private final long highestId;
@@ -37,16 +36,14 @@ final class TradeCheck {
     /** The time of the first order that left the book crossed after the last row so far; 0 if there is none. */
     private long crossedNs;
 
-    TradeCheck(
-            SideFile file, ImportedMarket market, int instrument, String symbol, int decimals, List<RecordedTick> day) {
+    TradeCheck(SideFile file, RecordedBook book, String symbol, int decimals, List<RecordedTick> day) {
         this.highestId = day.stream()
                 .filter(tick -> tick.kind == RecordedTick.Kind.ORDER)
                 .mapToLong(RecordedTick::orderId)
                 .max()
                 .orElse(0);
         this.file = file;
-        this.market = market;
-        this.instrument = instrument;
+        this.book = book;
         this.symbol = symbol;
         this.decimals = decimals;
     }
@@ -69,8 +66,8 @@ final class TradeCheck {
     void onTrade(RecordedTick trade, Side aggressor, boolean isCaused) {
         onRow(trade);
         trades++;
-        long buyQty = market.qty(instrument, trade.buyId);
-        long sellQty = market.qty(instrument, trade.sellId);
+        long buyQty = book.qty(trade.buyId);
+        long sellQty = book.qty(trade.sellId);
         if (buyQty == 0 || sellQty == 0) {
             long id = buyQty == 0 ? trade.buyId : trade.sellId;
             unknown.add(lastRow);
@@ -89,8 +86,8 @@ final class TradeCheck {
 
     /** An aggressor's limit may have been taken from its trades, so only the resting order counts. */
     private void comparePrice(RecordedTick trade, Side aggressor) {
-        long low = market.price(instrument, aggressor == Side.SELL ? trade.buyId : trade.sellId);
-        long high = market.price(instrument, aggressor == Side.BUY ? trade.sellId : trade.buyId);
+        long low = book.price(aggressor == Side.SELL ? trade.buyId : trade.sellId);
+        long high = book.price(aggressor == Side.BUY ? trade.sellId : trade.buyId);
         long price = trade.price / RecordedTick.unit(decimals);
         if (new PriceCheck.Range(low, high, 1).ratio(price) > FAR) {
             beyondLimit.add(
@@ -103,9 +100,7 @@ final class TradeCheck {
     /** Takes an order of continuous trading after its trades. A book that is still crossed has missed a trade. */
     void afterOrder(RecordedTick order, boolean hasTraded) {
         ordersSinceRow++;
-        long bid = market.bestPrice(instrument, Side.BUY);
-        long ask = market.bestPrice(instrument, Side.SELL);
-        if (bid != ImportedMarket.NO_LEVEL && ask != ImportedMarket.NO_LEVEL && bid >= ask) {
+        if (book.isCrossed()) {
             if (hasTraded) {
                 crossed.add(lastRow);
             } else if (crossedNs == 0) {

@@ -7,6 +7,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.flow.imports.ImportedMarket;
 import org.tallystick.flow.imports.Importer;
 import org.tallystick.flow.imports.Outcome;
+import org.tallystick.flow.imports.RecordedBook;
 import org.tallystick.flow.imports.china.RecordedTick.Kind;
 
 /**
@@ -127,8 +128,8 @@ final class TradingDay {
     /** The limit of an order, for one without a limit the price that it went to; 0 if it did nothing. */
     private long price(RecordedTick order) {
         if (order.price == RecordedTick.OWN_BEST_PRICE) {
-            long best = market.bestPrice(instrument, order.side);
-            return best == ImportedMarket.NO_LEVEL ? 0 : best * priceUnit;
+            long best = market.book(instrument).bestPrice(order.side);
+            return best == RecordedBook.NO_LEVEL ? 0 : best * priceUnit;
         }
         long price = order.price;
         if (price == RecordedTick.ANY_PRICE) {

@@ -160,15 +160,13 @@ final class BitstampOrders implements CryptoImporter.Mapper {
     /** An order from before the recording enters the book with its first fill, if the aggressor states the volume. */
     private Outcome execute(Change fill) {
         Order order = fill.order;
-        long open = market.qty(order.instrument, order.id);
+        long open = market.book(order.instrument).qty(order.id);
         if (fill.filled == UNKNOWN) {
-            market.counts.executions++;
-            market.counts.executionsOfUnknownOrders++;
-            return Outcome.UNKNOWN_ORDER;
+            return market.executeUnknown();
         }
         if (open == 0 && fill.qty + fill.filled > 0) {
             rest(fill, fill.qty + fill.filled);
-        } else if (fill.price != market.price(order.instrument, order.id)) {
+        } else if (fill.price != market.book(order.instrument).price(order.id)) {
             // Less volume at another price is the trader's own change.
             return Outcome.MAPPED;
         }
@@ -178,14 +176,14 @@ final class BitstampOrders implements CryptoImporter.Mapper {
     /** Gives the order the price and volume that the change states. */
     private Outcome settle(Change change) {
         Order order = change.order;
-        boolean isInBook = market.qty(order.instrument, order.id) > 0;
+        boolean isInBook = market.book(order.instrument).qty(order.id) > 0;
         if (change.kind == Kind.DELETED || change.qty == 0) {
             return isInBook
                     ? market.cancel(order.instrument, order.id)
                     : order.isHeld ? Outcome.NO_EFFECT : Outcome.UNKNOWN_ORDER;
         }
         order.isHeld = order.takes > 0 && !isInBook
-                || order.changes > 0 && StaleOrders.isCrossing(market, order.instrument, order.side, change.price);
+                || order.changes > 0 && market.book(order.instrument).crosses(order.side, change.price);
         if (order.isHeld) {
             market.cancel(order.instrument, order.id);
             return Outcome.AGGRESSOR;
@@ -198,7 +196,7 @@ final class BitstampOrders implements CryptoImporter.Mapper {
         if (change.price == 0) {
             return Outcome.NO_PRICE;
         }
-        StaleOrders.cancelCrossed(market, order.instrument, order.side, change.price);
+        market.cancelCrossed(order.instrument, order.side, change.price);
         return market.modify(order.instrument, order.id, order.side, change.price, qty);
     }
 

@@ -10,6 +10,7 @@ import org.tallystick.codecs.types.Side;
 import org.tallystick.flow.Instruments;
 import org.tallystick.flow.imports.ImportedMarket;
 import org.tallystick.flow.imports.Outcome;
+import org.tallystick.flow.imports.RecordedBook;
 import org.tallystick.flow.imports.crypto.VenueRecord.Kind;
 
 /** Makes one order of each price level of an instrument. A level is named by its price, which is negative for asks. */
@@ -28,6 +29,7 @@ final class LevelBook {
     long raisedLevels;
 
     private final ImportedMarket market;
+    private final RecordedBook book;
     private final int instrument;
     private final LongSupplier orderIds;
     private final Long2LongHashMap orders = new Long2LongHashMap(NO_ORDER);
@@ -59,6 +61,7 @@ final class LevelBook {
 
     LevelBook(ImportedMarket market, int instrument, LongSupplier orderIds) {
         this.market = market;
+        this.book = market.book(instrument);
         this.instrument = instrument;
         this.orderIds = orderIds;
     }
@@ -221,9 +224,9 @@ final class LevelBook {
     }
 
     private Side nearerSide(long price) {
-        long bid = market.bestPrice(instrument, Side.BUY);
-        long ask = market.bestPrice(instrument, Side.SELL);
-        if (bid == ImportedMarket.NO_LEVEL) {
+        long bid = book.bestPrice(Side.BUY);
+        long ask = book.bestPrice(Side.SELL);
+        if (bid == RecordedBook.NO_LEVEL) {
             return price < ask ? Side.BUY : Side.SELL;
         }
         return price <= bid || ask > price && price - bid < ask - price ? Side.BUY : Side.SELL;
@@ -259,17 +262,17 @@ final class LevelBook {
     }
 
     private long qty(long level) {
-        return market.qty(instrument, orders.get(level));
+        return book.qty(orders.get(level));
     }
 
     private boolean isCrossing(long level) {
-        return level != 0 && StaleOrders.isCrossing(market, instrument, side(level), Math.abs(level));
+        return level != 0 && book.crosses(side(level), Math.abs(level));
     }
 
     /** The best level on the side of this one; below all levels if that side is empty. */
     private long best(long level) {
-        long price = market.bestPrice(instrument, side(level));
-        return price == ImportedMarket.NO_LEVEL ? Long.MIN_VALUE : level(side(level), price);
+        long price = book.bestPrice(side(level));
+        return price == RecordedBook.NO_LEVEL ? Long.MIN_VALUE : level(side(level), price);
     }
 
     private static long level(Side side, long price) {

@@ -20,6 +20,7 @@ import org.tallystick.flow.RowDetail.Recorded;
 import org.tallystick.flow.RowDetail.Recorded.Kind;
 import org.tallystick.flow.imports.ImportedMarket;
 import org.tallystick.flow.imports.Outcome;
+import org.tallystick.flow.imports.RecordedBook;
 import org.tallystick.flow.imports.internal.ContractKind;
 import org.tallystick.flow.imports.internal.PriceCheck;
 import org.tallystick.flow.imports.internal.SideFile;
@@ -324,9 +325,9 @@ final class Perpetual {
         if (mark.price != null) {
             return mark.price;
         }
-        long bid = market.bestPrice(touch.instrument, Side.BUY);
-        long ask = market.bestPrice(touch.instrument, Side.SELL);
-        if (bid == ImportedMarket.NO_LEVEL || ask == ImportedMarket.NO_LEVEL) {
+        long bid = market.book(touch.instrument).bestPrice(Side.BUY);
+        long ask = market.book(touch.instrument).bestPrice(Side.SELL);
+        if (bid == RecordedBook.NO_LEVEL || ask == RecordedBook.NO_LEVEL) {
             return null;
         }
         BigDecimal mid = BigDecimal.valueOf(bid, touch.priceDecimals)

@@ -3,6 +3,7 @@ package org.tallystick.flow.imports.crypto;
 import java.math.BigDecimal;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.flow.imports.ImportedMarket;
+import org.tallystick.flow.imports.RecordedBook;
 import org.tallystick.flow.imports.internal.PriceCheck.Range;
 
 /** The best bid and ask of an instrument after its last message of levels. Trades do not move them. */
@@ -17,8 +18,8 @@ final class Touch {
 
     private final ImportedMarket market;
     private final double unitsInOne;
-    private long bid = ImportedMarket.NO_LEVEL;
-    private long ask = ImportedMarket.NO_LEVEL;
+    private long bid = RecordedBook.NO_LEVEL;
+    private long ask = RecordedBook.NO_LEVEL;
 
     Touch(ImportedMarket market, int instrument, int priceDecimals) {
         this.market = market;
@@ -30,8 +31,8 @@ final class Touch {
     /** Reads the book at the end of a message, and returns whether a best price has changed. */
     boolean read(long messageNs) {
         timeNs = Math.max(timeNs, messageNs);
-        long newBid = market.bestPrice(instrument, Side.BUY);
-        long newAsk = market.bestPrice(instrument, Side.SELL);
+        long newBid = market.book(instrument).bestPrice(Side.BUY);
+        long newAsk = market.book(instrument).bestPrice(Side.SELL);
         if (newBid == bid && newAsk == ask) {
             return false;
         }
@@ -43,13 +44,13 @@ final class Touch {
 
     /** A price in the smallest units as a number; NaN for an empty side. */
     double price(long units) {
-        return units == ImportedMarket.NO_LEVEL ? Double.NaN : units / unitsInOne;
+        return units == RecordedBook.NO_LEVEL ? Double.NaN : units / unitsInOne;
     }
 
     /** Null if the side is empty. */
     BigDecimal best(Side side) {
         long units = side == Side.BUY ? bid : ask;
-        return units == ImportedMarket.NO_LEVEL ? null : BigDecimal.valueOf(units, priceDecimals);
+        return units == RecordedBook.NO_LEVEL ? null : BigDecimal.valueOf(units, priceDecimals);
     }
 
     /** NaN if a side is empty. */

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.flow.FlowRow;
-import org.tallystick.flow.imports.ImportedMarket;
 import org.tallystick.flow.imports.Outcome;
+import org.tallystick.flow.imports.RecordedBook;
 
 /**
  * The fills of a crossed book at one price, which become an {@code UNCROSS}. The engine allocates by price and time. What
@@ -74,8 +74,8 @@ final class AuctionFills {
             book.done(fill, Outcome.NO_QUANTITY);
             return;
         }
-        unseen.note(fill, book.side(fill.id));
-        if (book.side(fill.id) != null) {
+        unseen.note(fill, book.orders.side(fill.id));
+        if (book.orders.side(fill.id) != null) {
             if (filled.containsKey(fill.id) && event.next(fill.id).type == 'M') {
                 // The size between two fills is out of date once the auction is over.
                 book.done(event.next(fill.id), Outcome.MAPPED);
@@ -96,8 +96,8 @@ final class AuctionFills {
         }
         // A limit of 0 would make the instrument a spread, and a guess at the tick may make that too fine.
         long tick = book.market.tick(book.instrument);
-        boolean isBehind = Arrays.stream(book.market.ordersAt(book.instrument, side, price))
-                .anyMatch(id -> filled.getOrDefault(id, 0L) < book.qty(id));
+        boolean isBehind = Arrays.stream(book.orders.ordersAt(side, price))
+                .anyMatch(id -> filled.getOrDefault(id, 0L) < book.orders.qty(id));
         return isBehind && tick < price ? price - tick : price;
     }
 
@@ -105,7 +105,7 @@ final class AuctionFills {
         if (side != null && fill.price == price) {
             book.market.add(book.instrument, fill.id, side, limit(side), fill.size);
         }
-        if (book.side(fill.id) == null) {
+        if (book.orders.side(fill.id) == null) {
             book.done(fill, book.market.executeUnknown());
         } else {
             filled.merge(fill.id, fill.size, Long::sum);
@@ -117,8 +117,8 @@ final class AuctionFills {
     void uncross() {
         unseen.forEach(recordedVolume, this::enter);
         filled.forEach((id, qty) -> {
-            if (qty > book.qty(id)) {
-                book.market.showReserve(book.instrument, id, book.side(id), book.price(id), qty);
+            if (qty > book.orders.qty(id)) {
+                book.market.showReserve(book.instrument, id, book.orders.side(id), book.orders.price(id), qty);
             }
         });
         InTurn buys = inTurn(Side.BUY);
@@ -147,7 +147,7 @@ final class AuctionFills {
                 inTurn.orders.add(id);
                 inTurn.qty += qty;
             }
-            if (qty < book.qty(id)) {
+            if (qty < book.orders.qty(id)) {
                 inTurn.hasSurplus = true;
                 break;
             }
@@ -158,10 +158,10 @@ final class AuctionFills {
     /** The orders of a side whose limits allow the price, in the sequence of the book. */
     private List<Long> ordersWithinPrice(Side side) {
         List<Long> orders = new ArrayList<>();
-        long level = book.best(side);
-        while (level != ImportedMarket.NO_LEVEL && VenueBook.allows(side, level, price)) {
-            Arrays.stream(book.market.ordersAt(book.instrument, side, level)).forEach(orders::add);
-            level = book.market.nextPrice(book.instrument, side, level);
+        long level = book.orders.bestPrice(side);
+        while (level != RecordedBook.NO_LEVEL && VenueBook.allows(side, level, price)) {
+            Arrays.stream(book.orders.ordersAt(side, level)).forEach(orders::add);
+            level = book.orders.nextPrice(side, level);
         }
         return orders;
     }

@@ -62,7 +62,7 @@ final class EventMapper {
         if (first.side == null) {
             enterCrossingOrders();
         }
-        if (!fills.isEmpty() && book.isCrossed()) {
+        if (!fills.isEmpty() && book.orders.isCrossed()) {
             if (first.side == null || !book.isInferredCall() || areOnBothSides(fills)) {
                 AuctionFills auction = new AuctionFills(book, event, book.priceOf(fills.get(0)));
                 auction.collect(index, trade != null && trade.side != null);
@@ -87,12 +87,12 @@ final class EventMapper {
 
     /** The other side may have its fills in a later trade of the event. */
     private boolean areOnBothSides(List<OrderMessage> fills) {
-        return isFilled(book.first(Side.BUY)) && isFilled(book.first(Side.SELL))
+        return isFilled(book.orders.firstOrder(Side.BUY)) && isFilled(book.orders.firstOrder(Side.SELL))
                 || hasSide(fills, Side.BUY) && hasSide(fills, Side.SELL);
     }
 
     private boolean hasSide(List<OrderMessage> fills, Side side) {
-        return fills.stream().anyMatch(fill -> book.side(fill.id) == side);
+        return fills.stream().anyMatch(fill -> book.orders.side(fill.id) == side);
     }
 
     /**
@@ -106,11 +106,11 @@ final class EventMapper {
         if (trade == null) {
             return false;
         }
-        Side side = book.side(fill.id);
+        Side side = book.orders.side(fill.id);
         if (side == null) {
             return trade.side != null && fill.side == trade.side && fill.id == trade.id;
         }
-        boolean isBeyondLimit = !VenueBook.allows(side, book.price(fill.id), book.priceOf(fill));
+        boolean isBeyondLimit = !VenueBook.allows(side, book.orders.price(fill.id), book.priceOf(fill));
         return trade.side == null ? isBeyondLimit : trade.side == side && (fill.id == trade.id || isBeyondLimit);
     }
 
@@ -119,12 +119,12 @@ final class EventMapper {
      * that cross, the older must have been gone when the newer came to rest, unless it is the one that trades now.
      */
     private void cancelStaleOrders() {
-        while (book.isCrossed()) {
-            long bid = book.first(Side.BUY);
-            long ask = book.first(Side.SELL);
+        while (book.orders.isCrossed()) {
+            long bid = book.orders.firstOrder(Side.BUY);
+            long ask = book.orders.firstOrder(Side.SELL);
             boolean isBidFilled = isFilled(bid);
             boolean isBidStale = isBidFilled == isFilled(ask)
-                    ? book.market.enteredNs(book.instrument, bid) < book.market.enteredNs(book.instrument, ask)
+                    ? book.orders.enteredNs(bid) < book.orders.enteredNs(ask)
                     : !isBidFilled;
             book.market.cancelStale(book.instrument, isBidStale ? bid : ask);
         }

@@ -5,7 +5,7 @@ import java.util.List;
 import org.agrona.collections.LongHashSet;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.types.Side;
-import org.tallystick.flow.imports.ImportedMarket;
+import org.tallystick.flow.imports.RecordedBook;
 
 /**
  * The fills of the resting orders of one trade in continuous trading. The flow must execute them in the sequence of the
@@ -17,7 +17,7 @@ final class RestingFills {
     private final List<OrderMessage> fills;
     private final LongHashSet filled = new LongHashSet();
     /** The last level that was checked for orders that stay, and whether it has none. */
-    private long checkedPrice = ImportedMarket.NO_LEVEL;
+    private long checkedPrice = RecordedBook.NO_LEVEL;
 
     private boolean isLevelEmptied;
 
@@ -37,20 +37,22 @@ final class RestingFills {
 
     /** Executes a fill, or deals with the order that stands before it. */
     private void step(OrderMessage fill) {
-        Side side = book.side(fill.id);
+        Side side = book.orders.side(fill.id);
         if (side == null) {
             executeRefilled(fill);
             return;
         }
-        long first = book.first(side);
+        long first = book.orders.firstOrder(side);
         OrderMessage ofFirst = first == fill.id ? fill : fillOf(first);
         if (ofFirst == null) {
             if (!book.changeEarly(event, first)) {
                 execute(fill);
             }
-        } else if (ofFirst.size > book.qty(first) && book.isTrading() && isEmptied(side, book.price(first))) {
+        } else if (ofFirst.size > book.orders.qty(first)
+                && book.isTrading()
+                && isEmptied(side, book.orders.price(first))) {
             // A reserve order trades more than it shows only after all that is displayed at its price.
-            book.market.showReserve(book.instrument, first, side, book.price(first), ofFirst.size);
+            book.market.showReserve(book.instrument, first, side, book.orders.price(first), ofFirst.size);
         } else {
             execute(ofFirst);
         }
@@ -69,8 +71,7 @@ final class RestingFills {
     private boolean isEmptied(Side side, long price) {
         if (price != checkedPrice) {
             checkedPrice = price;
-            isLevelEmptied = Arrays.stream(book.market.ordersAt(book.instrument, side, price))
-                    .allMatch(id -> event.next(id) != null);
+            isLevelEmptied = Arrays.stream(book.orders.ordersAt(side, price)).allMatch(id -> event.next(id) != null);
         }
         return isLevelEmptied;
     }
@@ -78,11 +79,11 @@ final class RestingFills {
     /** A reserve order may trade again before the event shows its next slice. */
     private void executeRefilled(OrderMessage fill) {
         if (book.isTrading()
-                && book.market.isJustFilled(book.instrument, fill.id)
+                && book.orders.isJustFilled(fill.id)
                 && fill.size > 0
                 && fill.side != null
                 && DecimalText.isNumber(fill.price)
-                && !book.crosses(fill.side, fill.price)) {
+                && !book.orders.crosses(fill.side, fill.price)) {
             book.market.showReserve(book.instrument, fill.id, fill.side, fill.price, fill.size);
         } else {
             execute(fill);

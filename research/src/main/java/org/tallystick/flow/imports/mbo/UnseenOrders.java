@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.tallystick.codecs.types.Side;
+import org.tallystick.flow.imports.RecordedBook;
 
 /**
  * Orders that have a fill in an auction but were never in the book, such as market orders and stops that the opening price
@@ -28,7 +29,7 @@ final class UnseenOrders {
         boughtQty += side == Side.BUY ? fill.size : 0;
         soldQty += side == Side.SELL ? fill.size : 0;
         sidelessQty += side == null ? fill.size : 0;
-        previous = side == null ? VenueBook.other(previous) : side;
+        previous = side == null ? RecordedBook.other(previous) : side;
         if (inBook == null) {
             unseen.add(new Unseen(fill, previous));
         }
@@ -53,7 +54,7 @@ final class UnseenOrders {
         for (Unseen order : unseen) {
             Side side = order.fill.side;
             long qty = order.fill.size;
-            Side fitting = lacking.get(order.likely) >= qty ? order.likely : VenueBook.other(order.likely);
+            Side fitting = lacking.get(order.likely) >= qty ? order.likely : RecordedBook.other(order.likely);
             if (side == null && lacking.get(fitting) >= qty) {
                 side = fitting;
                 lacking.merge(side, -qty, Long::sum);

@@ -6,6 +6,7 @@ import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.imports.ImportedMarket;
 import org.tallystick.flow.imports.Outcome;
+import org.tallystick.flow.imports.RecordedBook;
 
 /**
  * The book of one instrument of the imported market, with the phase that it shows. A venue lets orders cross only in a
@@ -17,6 +18,7 @@ final class VenueBook {
 
     final ImportedMarket market;
     final int instrument;
+    final RecordedBook orders;
 
     private boolean isTrading = true;
     /** Whether the call phase ends by what the book shows, and not by a recorded status. */
@@ -27,6 +29,7 @@ final class VenueBook {
     VenueBook(ImportedMarket market, int instrument) {
         this.market = market;
         this.instrument = instrument;
+        this.orders = market.book(instrument);
     }
 
     boolean isTrading() {
@@ -39,7 +42,7 @@ final class VenueBook {
 
     /** Takes a recorded status. Trading may be announced before the fills of the auction, and then waits for them. */
     void status(TradingPhase phase) {
-        isInferredCall = phase == TradingPhase.CONTINUOUS && isCrossed();
+        isInferredCall = phase == TradingPhase.CONTINUOUS && orders.isCrossed();
         isTrading = phase == TradingPhase.CONTINUOUS && !isInferredCall;
         resumeBeforeNs = Long.MAX_VALUE;
         if (!isInferredCall) {
@@ -54,7 +57,7 @@ final class VenueBook {
     }
 
     void resumeIfDue(long timeNs) {
-        if (isInferredCall && timeNs < resumeBeforeNs && !isCrossed()) {
+        if (isInferredCall && timeNs < resumeBeforeNs && !orders.isCrossed()) {
             status(TradingPhase.CONTINUOUS);
         }
     }
@@ -81,21 +84,7 @@ final class VenueBook {
 
     /** Whether the engine would make a trade of an add or a modify. */
     boolean wouldTrade(OrderMessage message) {
-        return isTrading && message.isEntry() && message.size > 0 && crosses(message.side, message.price);
-    }
-
-    boolean isCrossed() {
-        long bid = best(Side.BUY);
-        return bid != ImportedMarket.NO_LEVEL && crosses(Side.BUY, bid);
-    }
-
-    boolean crosses(Side side, long price) {
-        long best = best(other(side));
-        return best != ImportedMarket.NO_LEVEL && allows(side, price, best);
-    }
-
-    static Side other(Side side) {
-        return side == Side.BUY ? Side.SELL : Side.BUY;
+        return isTrading && message.isEntry() && message.size > 0 && orders.crosses(message.side, message.price);
     }
 
     /** Whether an order's limit lets it trade at a price. */
@@ -118,30 +107,8 @@ final class VenueBook {
         market.counts.message(message.type, outcome);
     }
 
-    long best(Side side) {
-        return market.bestPrice(instrument, side);
-    }
-
-    /** The order that trades first on a side that is not empty. */
-    long first(Side side) {
-        return market.firstOrder(instrument, side);
-    }
-
-    /** Null if the order is not in the book. */
-    Side side(long id) {
-        return market.side(instrument, id);
-    }
-
-    long price(long id) {
-        return market.price(instrument, id);
-    }
-
-    long qty(long id) {
-        return market.qty(instrument, id);
-    }
-
     /** The price of a fill, which is that of its order where the record has none. */
     long priceOf(OrderMessage fill) {
-        return fill.price == FlowRow.ABSENT ? price(fill.id) : fill.price;
+        return fill.price == FlowRow.ABSENT ? orders.price(fill.id) : fill.price;
     }
 }

@@ -89,7 +89,7 @@ public final class VenueEvents {
         VenueEvent event = open.get(book);
         if (event != null) {
             event.hasLastFlag = true;
-            if (!event.last().isTradeOrFill() && !book.isCrossed()) {
+            if (!event.last().isTradeOrFill() && !book.orders.isCrossed()) {
                 end(instrument);
             }
         }
