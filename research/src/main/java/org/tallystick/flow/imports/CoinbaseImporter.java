@@ -18,6 +18,7 @@ import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.imports.CoinbaseMessage.Field;
 import org.tallystick.flow.imports.CoinbaseMessage.Type;
 import org.tallystick.flow.imports.crypto.StreamRepairs.Book;
+import org.tallystick.flow.imports.internal.FileFaults;
 import org.tallystick.flow.imports.internal.PassedOver;
 import org.tallystick.flow.imports.internal.SideFile;
 import org.tallystick.flow.run.FlowRun;
@@ -86,7 +87,7 @@ public final class CoinbaseImporter extends Importer {
         for (CoinbaseProduct product : products.values()) {
             Book<CoinbaseMessage> book = product.repairs.nextBook();
             if (book != null && market.counts.rows() == 0) {
-                throw fault(
+                throw FileFaults.of(
                         file,
                         "no message after number " + book.sequence() + ", which the order book has"
                                 + (isOfOrderbook(book.orders())
@@ -128,7 +129,7 @@ public final class CoinbaseImporter extends Importer {
         }
         if (products.isEmpty()
                 || !hasOrders && (orderbook == null || JsonLines.sample(file).contains("l2update"))) {
-            throw fault(
+            throw FileFaults.of(
                     file,
                     "no message of Coinbase's full or level3 channel in it; the channels level2, ticker and matches"
                             + " have no orders");
@@ -301,7 +302,7 @@ public final class CoinbaseImporter extends Importer {
         List<CoinbaseProduct> wanted =
                 products.values().stream().filter(product -> product.isWanted).toList();
         if (wanted.size() != 1) {
-            throw fault(
+            throw FileFaults.of(
                     orderbook,
                     "is the order book of one product, but " + wanted.size() + " are imported; name one as the symbol");
         }
@@ -392,9 +393,5 @@ public final class CoinbaseImporter extends Importer {
         market.counts.remark("late messages, put in their places", latePlaces.size());
         market.counts.remark("snapshots in the middle, to which the book was set", laterBooks);
         market.counts.remark("snapshots left out, of price levels or of a product without messages", booksLeftOut);
-    }
-
-    private static FlowFormatException fault(Path where, String problem) {
-        return new FlowFormatException(where.toString(), FlowFormatException.NO_ROW, problem);
     }
 }

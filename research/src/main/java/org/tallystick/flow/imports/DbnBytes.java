@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.SourceFile;
+import org.tallystick.flow.imports.internal.FileFaults;
 
 /**
  * The bytes of a DBN file, part by part: fields are little-endian and read by their offset in the current part. Faults
@@ -96,18 +97,18 @@ final class DbnBytes implements AutoCloseable {
 
     /** A fault in the current part, or in front of what comes next. */
     FlowFormatException fault(String problem) {
-        return new FlowFormatException(file.name() + " byte " + position(), FlowFormatException.NO_ROW, problem);
+        return FileFaults.of(file.name() + " byte " + position(), problem);
     }
 
     /** A fault of a part with a name. */
     FlowFormatException fault(String part, String problem) {
         String place = file.name() + " " + part + " at byte " + position();
-        return new FlowFormatException(place, FlowFormatException.NO_ROW, problem);
+        return FileFaults.of(place, problem);
     }
 
     /** A fault of the whole file. */
     FlowFormatException unsuitable(String problem) {
-        return new FlowFormatException(file.name(), FlowFormatException.NO_ROW, problem);
+        return FileFaults.of(file.name(), problem);
     }
 
     @Override

@@ -10,6 +10,7 @@ import org.tallystick.codecs.DecimalText;
 import org.tallystick.codecs.types.TradingPhase;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.SourceFile;
+import org.tallystick.flow.imports.internal.FileFaults;
 
 /**
  * Market by order in Databento's binary encoding, versions 1 to 3: metadata, and records that each begin with their
@@ -75,8 +76,7 @@ final class DbnReader implements MboSource {
     }
 
     private static FlowFormatException unsuitable(Path path, String problem, String arguments) {
-        return new FlowFormatException(
-                path.toString(), FlowFormatException.NO_ROW, problem + " with Databento's program, dbn " + arguments);
+        return FileFaults.of(path, problem + " with Databento's program, dbn " + arguments);
     }
 
     private static boolean isAt(byte[] start, int at, String magic) {

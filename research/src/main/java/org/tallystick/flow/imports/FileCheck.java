@@ -27,6 +27,7 @@ import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
 import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.imports.internal.ContractKind;
+import org.tallystick.flow.imports.internal.FileFaults;
 import org.tallystick.flow.run.EngineRunner;
 import org.tallystick.flow.run.FlowProtection;
 import org.tallystick.flow.run.FlowRun;
@@ -118,17 +119,12 @@ public final class FileCheck {
     public static void checkIsFlow(Path file) throws IOException {
         Optional<String> kind = Files.isRegularFile(file) ? WrongFile.kind(file, null) : Optional.empty();
         if (kind.isPresent()) {
-            throw new FlowFormatException(file.toString(), FlowFormatException.NO_ROW, kind.get());
+            throw FileFaults.of(file, kind.get());
         }
     }
 
     private Finding check(Path named) throws IOException {
-        if (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
-            throw new FlowFormatException(
-                    file.toString(),
-                    FlowFormatException.NO_ROW,
-                    "is a pipe, but a check reads a file several times: save it to a file first");
-        }
+        FileFaults.checkNoPipe(file, "is a pipe, but a check reads a file several times: save it to a file first");
         boolean isDbn = DbnReader.isDbn(file);
         if (!isDbn && !ItchMessages.isItch(file)) {
             // Other kinds of files are named here.
@@ -151,9 +147,8 @@ public final class FileCheck {
             checkNearHeader(FlowColumn.headers(FlowColumn.REQUIRED));
             checkNearHeader(InstrumentsFile.REQUIRED);
         }
-        throw new FlowFormatException(
-                file.toString(),
-                FlowFormatException.NO_ROW,
+        throw FileFaults.of(
+                file,
                 content.orElse(
                         "is neither a flow, nor an instruments file, nor recorded market data that tally flow import knows"));
     }

@@ -17,11 +17,11 @@ import org.tallystick.base.AtomicFile;
 import org.tallystick.codecs.DecimalText;
 import org.tallystick.flow.CsvFile;
 import org.tallystick.flow.CsvRows;
-import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.InstrumentSpec;
 import org.tallystick.flow.Instruments;
 import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.imports.internal.ContractKind;
+import org.tallystick.flow.imports.internal.FileFaults;
 import org.tallystick.flow.run.EngineRunner;
 import org.tallystick.flow.run.FlowRun;
 
@@ -90,9 +90,8 @@ public final class FlowImport {
             importer.readAndCheck(market, listener);
             if (market.counts.rows() == 0) {
                 String unknown = JsonLines.shown(String.join(", ", market.counts.unknownNames.keySet()));
-                throw new FlowFormatException(
-                        source.toString(),
-                        FlowFormatException.NO_ROW,
+                throw FileFaults.of(
+                        source,
                         "no order in it of what was asked for"
                                 + (unknown.isEmpty() ? "" : "; unknown columns or keys: \"" + unknown + '"'));
             }

@@ -69,30 +69,20 @@ final class ImportedInstruments {
     /** Takes the price and the quantity of a row. */
     void add(FlowRow row) {
         Listing listing = listings.get(row.instrument);
-        if (row.price != FlowRow.ABSENT && !listing.prices.add(row.price)) {
-            throw off(
-                    row,
-                    "price %s is not a multiple of --tick %s",
-                    row.price,
-                    listing.prices,
-                    defined.get(row.instrument).priceDecimals());
-        }
-        if (row.qty != FlowRow.ABSENT && !listing.quantities.add(row.qty)) {
-            throw off(
-                    row,
-                    "quantity %s is not a multiple of --lot %s",
-                    row.qty,
-                    listing.quantities,
-                    defined.get(row.instrument).qtyDecimals());
-        }
+        InstrumentSpec spec = defined.get(row.instrument);
+        add(row, row.price, listing.prices, spec.priceDecimals(), "price %s is not a multiple of --tick %s");
+        add(row, row.qty, listing.quantities, spec.qtyDecimals(), "quantity %s is not a multiple of --lot %s");
     }
 
-    private MismatchException off(FlowRow row, String problem, long number, Grid grid, int decimals) {
-        return new MismatchException(defined.get(row.instrument).symbol() + " at "
-                + Instant.ofEpochSecond(0, row.timeNs) + ": the "
-                + problem.formatted(
-                        DecimalText.toShortString(number, decimals), DecimalText.toShortString(grid.step(), decimals))
-                + "; without that option, the import infers it");
+    private void add(FlowRow row, long number, Grid grid, int decimals, String problem) {
+        if (number != FlowRow.ABSENT && !grid.add(number)) {
+            throw new MismatchException(defined.get(row.instrument).symbol() + " at "
+                    + Instant.ofEpochSecond(0, row.timeNs) + ": the "
+                    + problem.formatted(
+                            DecimalText.toShortString(number, decimals),
+                            DecimalText.toShortString(grid.step(), decimals))
+                    + "; without that option, the import infers it");
+        }
     }
 
     /** The instruments as the engine has to know them: prices of zero and below need the kind {@code SPREAD}. */

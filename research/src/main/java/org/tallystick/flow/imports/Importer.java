@@ -3,7 +3,6 @@ package org.tallystick.flow.imports;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -22,6 +21,7 @@ import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.FlowRow;
 import org.tallystick.flow.InstrumentSpec;
+import org.tallystick.flow.imports.internal.FileFaults;
 import org.tallystick.flow.imports.internal.SideFile;
 import org.tallystick.flow.run.FlowRun;
 
@@ -115,10 +115,7 @@ public abstract class Importer {
 
     /** Refuses a pipe. */
     protected static void checkRegular(Path file) throws FlowFormatException {
-        if (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
-            throw new FlowFormatException(
-                    file.toString(), FlowFormatException.NO_ROW, "is not a regular file, but it must be read twice");
-        }
+        FileFaults.checkNoPipe(file, "is not a regular file, but it must be read twice");
     }
 
     /** Tells the decimals of the first instruments, where the importer has chosen them. */

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.SourceFile;
+import org.tallystick.flow.imports.internal.FileFaults;
 
 /**
  * The messages of a binary ITCH file: each behind its length in two bytes, big-endian. A length of zero ends the file.
@@ -77,10 +78,7 @@ final class ItchMessages implements AutoCloseable {
         System.arraycopy(message, 0, head, PREFIX_LENGTH, copied);
         ItchVersion version = ItchVersion.of(head, PREFIX_LENGTH + copied);
         if (version != ItchVersion.ITCH_5_0) {
-            throw new FlowFormatException(
-                    file.name(),
-                    FlowFormatException.NO_ROW,
-                    (version == ItchVersion.ITCH_4 ? olderVersion() : version).refusal());
+            throw FileFaults.of(file.name(), (version == ItchVersion.ITCH_4 ? olderVersion() : version).refusal());
         }
     }
 
@@ -125,7 +123,7 @@ final class ItchMessages implements AutoCloseable {
     /** A fault in the current message, named by the byte of its length. */
     FlowFormatException fault(String field, String problem) {
         String place = file.name() + " message " + number + " at byte " + offset + ", " + field;
-        return new FlowFormatException(place, FlowFormatException.NO_ROW, problem);
+        return FileFaults.of(place, problem);
     }
 
     @Override

@@ -10,6 +10,7 @@ import org.tallystick.flow.FlowColumn;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.InstrumentsFile;
 import org.tallystick.flow.SourceFile;
+import org.tallystick.flow.imports.internal.FileFaults;
 import org.tallystick.flow.imports.kinds.OtherData;
 
 /** Names the kind of a file that was given to the wrong command, format or option. */
@@ -68,8 +69,7 @@ final class WrongFile {
         String log = JsonLines.sample(books);
         Optional<OtherVenue> venue = OtherVenue.of(log);
         if (venue.isPresent() && !log.contains("sequence")) {
-            throw new FlowFormatException(
-                    books.toString(), FlowFormatException.NO_ROW, venue.get().toString());
+            throw FileFaults.of(books, venue.get().toString());
         }
     }
 

@@ -27,6 +27,7 @@ import org.tallystick.flow.imports.ImportedMarket;
 import org.tallystick.flow.imports.Importer;
 import org.tallystick.flow.imports.JsonLines;
 import org.tallystick.flow.imports.Outcome;
+import org.tallystick.flow.imports.internal.FileFaults;
 import org.tallystick.flow.imports.internal.SideFile;
 import org.tallystick.flow.imports.internal.SideFile.Repair;
 import org.tallystick.flow.run.FlowRun;
@@ -229,10 +230,8 @@ public final class ChinaImporter extends Importer {
         tickCount++;
         if (tickCount % MESSAGES_A_STEP == 0
                 && tickCount * BYTES_A_TICK > Runtime.getRuntime().maxMemory() / 2) {
-            throw new FlowFormatException(
-                    path.toString(),
-                    FlowFormatException.NO_ROW,
-                    "more than " + tickCount + " rows, too many for the memory: choose instruments by --symbol");
+            throw FileFaults.of(
+                    path, "more than " + tickCount + " rows, too many for the memory: choose instruments by --symbol");
         }
     }
 
@@ -307,9 +306,8 @@ public final class ChinaImporter extends Importer {
         int lastTradesRow = 0;
         for (RecordedTick tick : recorded) {
             if (last != null && tick.isOfOtherDayThan(last)) {
-                throw new FlowFormatException(
-                        file.toString(),
-                        FlowFormatException.NO_ROW,
+                throw FileFaults.of(
+                        file,
                         "two orders of " + JsonLines.shown(symbol) + " have the number " + tick.index
                                 + ": a table of several days needs the date in its times, or in a column TradingDay");
             }

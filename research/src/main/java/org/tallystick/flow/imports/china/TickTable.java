@@ -1,7 +1,6 @@
 package org.tallystick.flow.imports.china;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Arrays;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.tallystick.flow.CsvRows;
 import org.tallystick.flow.FlowFormatException;
+import org.tallystick.flow.imports.internal.FileFaults;
 
 /**
  * The tables of tick-by-tick data of Shanghai and Shenzhen, with the names that their columns have in the interface
@@ -180,10 +180,7 @@ public enum TickTable {
 
     /** Names of the columns. */
     private static List<String> header(Path file) throws IOException {
-        if (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
-            throw new FlowFormatException(
-                    file.toString(), FlowFormatException.NO_ROW, "is not a regular file, which can be read twice");
-        }
+        FileFaults.checkNoPipe(file, "is not a regular file, which can be read twice");
         List<String> known = Arrays.stream(values())
                 .flatMap(table -> Arrays.stream(table.names))
                 .flatMap(names -> Arrays.stream(names.split(" ")))

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.tallystick.flow.FlowFormatException;
 import org.tallystick.flow.imports.Importer;
+import org.tallystick.flow.imports.internal.FileFaults;
 
 /**
  * What 1 means in the columns of prices and of quantities. Tables that keep the whole numbers of a binary protocol have
@@ -51,7 +52,7 @@ public record TickUnits(BigDecimal price, BigDecimal qty) {
         }
         for (RecordedTick tick : ticks) {
             if (tick.qty % qtyDivisor != 0 || tick.price > 0 && tick.price % priceDivisor != 0) {
-                throw fault(
+                throw FileFaults.of(
                         file,
                         "with " + units + ", the row numbered " + tick.index
                                 + " has parts of a share, or a price with more than 4 decimals");
@@ -89,17 +90,13 @@ public record TickUnits(BigDecimal price, BigDecimal qty) {
             return this;
         }
         if (!isProtocol) {
-            throw fault(
+            throw FileFaults.of(
                     file,
                     "all prices are whole numbers, up to " + highest / YUAN + ": say their unit with --price-unit,"
                             + " and that of the quantities with --qty-unit. " + exchange + "'s protocol has " + protocol
                             + "; yuan and shares have 1");
         }
         return protocol;
-    }
-
-    private static FlowFormatException fault(Path file, String problem) {
-        return new FlowFormatException(file.toString(), FlowFormatException.NO_ROW, problem);
     }
 
     @Override

@@ -22,6 +22,7 @@ import org.tallystick.flow.imports.ImportedMarket;
 import org.tallystick.flow.imports.Importer;
 import org.tallystick.flow.imports.JsonLines;
 import org.tallystick.flow.imports.Outcome;
+import org.tallystick.flow.imports.internal.FileFaults;
 import org.tallystick.flow.imports.internal.SideFile;
 import org.tallystick.flow.run.FlowRun;
 
@@ -337,10 +338,8 @@ public final class CryptoImporter extends Importer {
             boolean hasRecord = nextOfFile(source, record);
             boolean hasLevel = next(books, level, false);
             if (books instanceof VenueLog && !hasLevel) {
-                throw new FlowFormatException(
-                        snapshots.toString(),
-                        FlowFormatException.NO_ROW,
-                        "no book of Binance in it: each needs lastUpdateId, bids and asks on one line");
+                throw FileFaults.of(
+                        snapshots, "no book of Binance in it: each needs lastUpdateId, bids and asks on one line");
             }
             boolean hasTrade = next(tape, trade, true);
             for (; hasRecord; hasRecord = nextOfFile(source, record)) {

@@ -21,6 +21,7 @@ import org.tallystick.flow.RowDetail.Recorded;
 import org.tallystick.flow.SourceFile;
 import org.tallystick.flow.imports.ImportCounts;
 import org.tallystick.flow.imports.JsonLines;
+import org.tallystick.flow.imports.internal.FileFaults;
 
 /** Binance's mark prices and funding rates as JSON. */
 abstract class TickerJson implements Ticker.Source {
@@ -235,7 +236,7 @@ abstract class TickerJson implements Ticker.Source {
 
         @Override
         public FlowFormatException fault(String problem) {
-            return new FlowFormatException(file + " line " + line, FlowFormatException.NO_ROW, problem);
+            return FileFaults.of(file + " line " + line, problem);
         }
 
         @Override
