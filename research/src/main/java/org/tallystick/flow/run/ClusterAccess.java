@@ -2,8 +2,6 @@ package org.tallystick.flow.run;
 
 import java.time.Duration;
 import org.tallystick.client.ConnectionListener;
-import org.tallystick.client.EventHandler;
-import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.ExchangeConnection;
 import org.tallystick.embedded.RemoteExchange;
 import org.tallystick.node.Durability;
@@ -26,7 +24,7 @@ public final class ClusterAccess extends ExchangeAccess {
     }
 
     private ClusterAccess(RemoteExchange exchange, Durability durability) {
-        super("cluster", durability, Duration.ofMinutes(2), exchange::idleStrategy);
+        super("cluster", durability, Duration.ofMinutes(2), exchange, exchange::close);
         this.exchange = exchange;
     }
 
@@ -43,15 +41,5 @@ public final class ClusterAccess extends ExchangeAccess {
     @Override
     public ExchangeConnection connect(String principal, ConnectionListener listener) {
         return ExchangeConnection.connect(exchange.connectionConfig(principal), listener);
-    }
-
-    @Override
-    public EventStreamReader events(EventHandler handler) {
-        return exchange.events(handler);
-    }
-
-    @Override
-    public void close() {
-        exchange.close();
     }
 }

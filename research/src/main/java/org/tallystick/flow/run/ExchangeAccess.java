@@ -2,12 +2,12 @@ package org.tallystick.flow.run;
 
 import java.time.Duration;
 import java.util.Locale;
-import java.util.function.Supplier;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.ConnectionListener;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.ExchangeConnection;
+import org.tallystick.client.access.ExchangeEndpoint;
 
 /** An exchange behind a log, wherever it runs: how a flow reaches it, and how its event stream is read. */
 public abstract class ExchangeAccess implements AutoCloseable {
@@ -17,25 +17,33 @@ public abstract class ExchangeAccess implements AutoCloseable {
     /** How long an answer may take, elections and restarts of nodes included, before the exchange is given up. */
     final Duration patience;
 
-    private final Supplier<IdleStrategy> idle;
+    private final ExchangeEndpoint endpoint;
+    private final Runnable closer;
 
-    ExchangeAccess(String mode, Enum<?> durability, Duration patience, Supplier<IdleStrategy> idle) {
+    ExchangeAccess(String mode, Enum<?> durability, Duration patience, ExchangeEndpoint endpoint, Runnable closer) {
         this.mode = mode;
         this.durability = durability.name().toLowerCase(Locale.ROOT);
         this.patience = patience;
-        this.idle = idle;
+        this.endpoint = endpoint;
+        this.closer = closer;
     }
 
-    public abstract ExchangeConnection connect(String principal, ConnectionListener listener);
+    public ExchangeConnection connect(String principal, ConnectionListener listener) {
+        return endpoint.connect(principal, listener);
+    }
 
     /** Reads the event stream from its beginning. */
-    public abstract EventStreamReader events(EventHandler handler);
+    public final EventStreamReader events(EventHandler handler) {
+        return endpoint.events(handler);
+    }
 
     /** What to call while waiting for the exchange. */
     public final IdleStrategy idleStrategy() {
-        return idle.get();
+        return endpoint.idleStrategy();
     }
 
     @Override
-    public abstract void close();
+    public final void close() {
+        closer.run();
+    }
 }

@@ -27,16 +27,16 @@ final class FlowEntry implements AutoCloseable {
     private final ExchangeAccess exchange;
     private final FlowRun run;
     private final FlowRun.Listener listener;
-    private MarketClient client;
-    private ExchangeSession session;
-    private String participant = FlowGenesis.OPERATOR;
-    private FlowNumbers numbers = FlowNumbers.FIRST;
-    private int rulesVersion;
+    MarketClient client;
+    ExchangeSession session;
+    String participant = FlowGenesis.OPERATOR;
+    FlowNumbers numbers = FlowNumbers.FIRST;
+    int rulesVersion;
 
     /** Null for the first flow. */
     private EarlierFlows earlier;
 
-    private FlowEntry(ExchangeAccess exchange, FlowRun run, FlowRun.Listener listener) {
+    FlowEntry(ExchangeAccess exchange, FlowRun run, FlowRun.Listener listener) {
         this.exchange = exchange;
         this.run = run;
         this.rulesVersion = run.rulesOfNewExchange();
@@ -44,30 +44,8 @@ final class FlowEntry implements AutoCloseable {
     }
 
     /** Opens the session of a flow that begins at {@code startNs}, with so many messages under way at most. */
-    static FlowEntry open(
-            ExchangeAccess exchange,
-            FlowRun run,
-            Instruments instruments,
-            ClockMode clock,
-            long startNs,
-            int maxUnanswered,
-            SessionListener answers,
-            FlowRun.Listener listener)
+    void open(Instruments instruments, ClockMode clock, long startNs, int maxUnanswered, SessionListener answers)
             throws IOException {
-        FlowEntry entry = new FlowEntry(exchange, run, listener);
-        try {
-            entry.connect(instruments, clock, startNs);
-            entry.session =
-                    entry.client.attach(MarketClient.session(entry.participant, SESSION, maxUnanswered), answers);
-            entry.session.transactTimeNs(startNs + entry.numbers.timeShiftNs());
-            return entry;
-        } catch (Throwable e) {
-            entry.close();
-            throw e;
-        }
-    }
-
-    private void connect(Instruments instruments, ClockMode clock, long startNs) throws IOException {
         client = new MarketClient(exchange, FlowGenesis.OPERATOR);
         RejectReason answer =
                 client.sendGenesis(FlowGenesis.parameters(clock, startNs).rulesVersion(rulesVersion));
@@ -76,6 +54,8 @@ final class FlowEntry implements AutoCloseable {
         } else if (answer != RejectReason.NONE) {
             throw new IOException("the exchange rejected the genesis of the flow: " + answer);
         }
+        session = client.attach(MarketClient.session(participant, SESSION, maxUnanswered), answers);
+        session.transactTimeNs(startNs + numbers.timeShiftNs());
     }
 
     private void connectAfterOthers(Instruments instruments, long startNs) throws IOException {
@@ -135,26 +115,6 @@ final class FlowEntry implements AutoCloseable {
             client.pollOnly();
             listener.onProgress(stage, done, total);
         });
-    }
-
-    MarketClient client() {
-        return client;
-    }
-
-    ExchangeSession session() {
-        return session;
-    }
-
-    String participant() {
-        return participant;
-    }
-
-    FlowNumbers numbers() {
-        return numbers;
-    }
-
-    int rulesVersion() {
-        return rulesVersion;
     }
 
     long earlierOpenOrders() {

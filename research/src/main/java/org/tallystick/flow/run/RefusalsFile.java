@@ -1,7 +1,6 @@
 package org.tallystick.flow.run;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +13,6 @@ import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.Reasons;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
-import org.tallystick.flow.CsvFile;
 
 /** Writes {@code refusals.csv}: each rejection with its row, its reason and its figures. */
 final class RefusalsFile implements AutoCloseable {
@@ -23,26 +21,17 @@ final class RefusalsFile implements AutoCloseable {
     private static final int FIRST = 10;
     private static final Pattern UNPRINTABLE = Pattern.compile("[^ -~]");
 
-    private final Path folder;
     private final FlowRun.Listener listener;
     private final EventText text = new EventText();
     private final List<FlowRun.Refusal> first = new ArrayList<>();
-    private CsvFile csv;
+    private final LateCsv csv;
 
     /** Unless the file is always written, it begins with the first rejection. */
     RefusalsFile(Path folder, boolean isAlwaysWritten, FlowRun.Listener listener) {
         this.listener = listener;
-        this.folder = folder;
+        csv = new LateCsv(folder.resolve(NAME), "row,reason,detail");
         if (isAlwaysWritten) {
-            begin();
-        }
-    }
-
-    private void begin() {
-        try {
-            csv = new CsvFile(folder.resolve(NAME), "row,reason,detail");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            csv.open();
         }
     }
 
@@ -103,11 +92,8 @@ final class RefusalsFile implements AutoCloseable {
     }
 
     private String write(long row, RejectReason reason, String detail) {
-        if (csv == null) {
-            begin();
-        }
         String printable = UNPRINTABLE.matcher(detail).replaceAll("?");
-        csv.number(row).text(reason.name()).userText(printable).endRow();
+        csv.open().number(row).text(reason.name()).userText(printable).endRow();
         return printable;
     }
 
@@ -117,8 +103,6 @@ final class RefusalsFile implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        if (csv != null) {
-            csv.close();
-        }
+        csv.close();
     }
 }

@@ -28,8 +28,8 @@ public class RoundTrips implements SessionListener {
     private final LongAccumulator longestNs = new LongAccumulator(Math::max, 0);
     private volatile String doubt;
     private long fills;
-    private long marketHash;
-    private long stateHash;
+    long marketHash;
+    long stateHash;
     private volatile long lastEventSeq;
 
     /** Notes when a message was to be sent. */
@@ -121,14 +121,6 @@ public class RoundTrips implements SessionListener {
     public final boolean awaitAnswers(Duration timeout) {
         long last = lastSent.get();
         return Waiting.until(timeout, () -> lastAnswered.get() >= last);
-    }
-
-    final long marketHash() {
-        return marketHash;
-    }
-
-    final long stateHash() {
-        return stateHash;
     }
 
     /** Number of the event that states the hashes, 0 before they were asked for. */

@@ -1,7 +1,6 @@
 package org.tallystick.flow.run;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -33,6 +32,7 @@ import org.tallystick.codecs.events.OrderChangeRejectedDecoder;
 import org.tallystick.codecs.events.OrderRejectedDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
 import org.tallystick.codecs.events.TradeDecoder;
+import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.types.OrderField;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.flow.Contingency;
@@ -47,6 +47,9 @@ import org.tallystick.flow.report.ClearingReport;
  * transaction, session and clientSeq, gives its row.
  */
 final class RunFiles implements EventHandler, AutoCloseable {
+    static final String MMP = "mmp.csv";
+    private static final String BUSTS = "busts.csv";
+
     private final Path folder;
     private final RowLedger ledger;
     private final int sessionId;
@@ -58,7 +61,8 @@ final class RunFiles implements EventHandler, AutoCloseable {
 
     private final Instruments instruments;
     private final RefusalsFile refusals;
-    private final MmpFile triggers;
+    private final LateCsv triggers;
+    private final LateCsv busts;
 
     /** The decimals of the fees of each cleared instrument, by its id. */
     private final Map<Integer, Integer> feeDecimals = new HashMap<>();
@@ -82,9 +86,6 @@ final class RunFiles implements EventHandler, AutoCloseable {
 
     /** A bit for each row of the present mass quote that has counted as rejected. */
     private int rejectedQuotes;
-
-    /** Null until a trade is busted. */
-    private CsvFile busts;
 
     private long bustCount;
     private long lastTradeBefore;
@@ -123,7 +124,9 @@ final class RunFiles implements EventHandler, AutoCloseable {
                 folder.resolve("trades.csv"),
                 "seq,time_ns,symbol,price,qty,buy_cl_ord_id,sell_cl_ord_id,aggressor"
                         + (instruments.hasAssets() ? ",buy_account,sell_account,buy_fee,sell_fee" : ""));
-        triggers = new MmpFile(folder, market);
+        triggers =
+                new LateCsv(folder.resolve(MMP), "row,time_ns,account,symbol,mmp_group,limit,bought,sold,frozen_until");
+        busts = new LateCsv(folder.resolve(BUSTS), "seq,time_ns,symbol,price,qty,buy_cl_ord_id,sell_cl_ord_id");
         refusals = new RefusalsFile(folder, instruments.hasAssets(), listener);
         for (int i = 0; i < instruments.count(); i++) {
             if (instruments.get(i).clearing() != null) {
@@ -140,12 +143,12 @@ final class RunFiles implements EventHandler, AutoCloseable {
                 "trades.csv",
                 "book.csv",
                 "depth.csv",
-                "busts.csv",
+                BUSTS,
                 "summary.json",
                 MoneyFiles.BALANCES,
                 MoneyFiles.POSITIONS,
                 RefusalsFile.NAME,
-                MmpFile.NAME,
+                MMP,
                 ClearingReport.FILE)) {
             Files.deleteIfExists(folder.resolve(name));
         }
@@ -217,7 +220,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
             }
             case MmpTriggeredDecoder.TEMPLATE_ID -> {
                 if (seq > lastSeqBefore) {
-                    triggers.add(row, timeNs, new MmpTriggeredDecoder().wrapAndApplyHeader(buffer, offset, header));
+                    onMmpTriggered(new MmpTriggeredDecoder().wrapAndApplyHeader(buffer, offset, header));
                 }
             }
             case OrderRejectedDecoder.TEMPLATE_ID -> {
@@ -276,23 +279,33 @@ final class RunFiles implements EventHandler, AutoCloseable {
     }
 
     private void onBust(TradeBustedDecoder event) {
-        if (busts == null) {
-            try {
-                busts = new CsvFile(
-                        folder.resolve("busts.csv"), "seq,time_ns,symbol,price,qty,buy_cl_ord_id,sell_cl_ord_id");
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
         bustCount++;
         ReplicaBook book = market.book(event.instrumentId());
-        busts.number(event.tradeId() - lastTradeBefore)
+        busts.open()
+                .number(event.tradeId() - lastTradeBefore)
                 .number(timeNs)
                 .userText(book.symbol())
                 .decimal(event.price(), book.priceDecimals())
                 .decimal(event.quantity(), book.qtyDecimals())
                 .number(event.buyClOrdId())
                 .number(event.sellClOrdId())
+                .endRow();
+    }
+
+    private void onMmpTriggered(MmpTriggeredDecoder event) {
+        triggers.open()
+                .number(row)
+                .number(timeNs)
+                .userText(market.accountName(event.accountId()))
+                .userText(
+                        event.instrumentId() > 0
+                                ? market.book(event.instrumentId()).symbol()
+                                : "")
+                .userText(event.mmpGroup())
+                .text(event.mmpLimit().name())
+                .text(DecimalText.toShortString(event.boughtQty(), FieldKind.DECIMALS))
+                .text(DecimalText.toShortString(event.soldQty(), FieldKind.DECIMALS))
+                .text(event.frozenUntil() == FlowRow.ABSENT ? "" : Long.toString(event.frozenUntil()))
                 .endRow();
     }
 
@@ -423,9 +436,7 @@ final class RunFiles implements EventHandler, AutoCloseable {
                 depth;
                 triggers;
                 refusals) {
-            if (busts != null) {
-                busts.close();
-            }
+            busts.close();
         }
     }
 }

@@ -83,17 +83,17 @@ public final class SessionRunner {
             RunFiles.clear(run.out());
             RowBatches.Batch batch = batches.next();
             long beganNs = System.nanoTime();
-            try (FlowEntry opened = FlowEntry.open(
-                    exchange, run, instruments, clock, batch.startNs(), MAX_UNANSWERED, roundTrips, listener)) {
+            try (FlowEntry opened = new FlowEntry(exchange, run, listener)) {
                 entry = opened;
-                implied.after(entry.participant(), entry.earlierOpenOrders());
+                entry.open(instruments, clock, batch.startNs(), MAX_UNANSWERED, roundTrips);
+                implied.after(entry.participant, entry.earlierOpenOrders());
                 feed = new RowFeed(
-                        entry.session(),
-                        entry.numbers(),
+                        entry.session,
+                        entry.numbers,
                         ledger,
                         implied,
-                        entry.rulesVersion(),
-                        entry.client()::send,
+                        entry.rulesVersion,
+                        entry.client::send,
                         this::applies);
                 feed.isTimed = clock == ClockMode.FLOW;
                 feed.define(instruments, listener::onWarning);
@@ -102,9 +102,9 @@ public final class SessionRunner {
                     feed.defineAccounts(batch.newAccounts);
                     send(batch, reader.fileLength());
                 }
-                money = new MoneyFiles(instruments, feed, entry.client()::list);
-                entry.client().send(entry.session()::hash);
-                entry.client().await("all rows are answered", () -> roundTrips.lastEventSeq() > 0);
+                money = new MoneyFiles(instruments, feed, entry.client::list);
+                entry.client.send(entry.session::hash);
+                entry.client.await("all rows are answered", () -> roundTrips.lastEventSeq() > 0);
             }
             listener.onIgnoredColumns(reader.ignoredColumns());
             listener.onAccountsWithoutOrders(reader.accountsWithoutOrders());
@@ -113,7 +113,7 @@ public final class SessionRunner {
     }
 
     private void send(RowBatches.Batch batch, long fileLength) throws IOException {
-        MarketClient client = entry.client();
+        MarketClient client = entry.client;
         for (int i = 0; i < batch.count; i++) {
             if (i % ROWS_A_POLL == 0) {
                 client.pollOnly();
@@ -133,7 +133,7 @@ public final class SessionRunner {
                 client.connection().beginBundle();
             }
             if (feed.count(row)) {
-                roundTrips.sent(entry.session().nextClientSeq(), intendedNs);
+                roundTrips.sent(entry.session.nextClientSeq(), intendedNs);
                 feed.send(row);
             }
             if (!isNextDue) {
@@ -147,9 +147,9 @@ public final class SessionRunner {
 
     /** The reports of earlier rows could push its answer out of the ring, so they are awaited first. */
     private boolean applies(LongSupplier change) throws IOException {
-        entry.client().connection().endBundle();
-        entry.client().awaitAnswers();
-        return entry.client().request(change).status() == RequestOutcome.Status.APPLIED;
+        entry.client.connection().endBundle();
+        entry.client.awaitAnswers();
+        return entry.client.request(change).status() == RequestOutcome.Status.APPLIED;
     }
 
     private boolean hasRate() {
@@ -162,7 +162,7 @@ public final class SessionRunner {
             return System.nanoTime();
         }
         long intendedNs = dueNs(feed.rows());
-        entry.client().awaitDue(intendedNs);
+        entry.client.awaitDue(intendedNs);
         return intendedNs;
     }
 
@@ -175,9 +175,9 @@ public final class SessionRunner {
         try (RunFiles files = new RunFiles(
                         run,
                         instruments,
-                        entry.numbers(),
+                        entry.numbers,
                         ledger,
-                        entry.session().sessionId(),
+                        entry.session.sessionId(),
                         entry.lastSeqBefore(),
                         listener);
                 EventStreamReader events = exchange.events(files)) {
@@ -186,7 +186,7 @@ public final class SessionRunner {
             files.endRefusals();
             RunSummary.Log log = new RunSummary.Log(
                     exchange.durability, ratePerSecond, roundTrips.histogramNs, last, entry.earlier());
-            return files.finish(exchange.mode, feed, roundTrips.marketHash(), roundTrips.stateHash(), wallNs, log);
+            return files.finish(exchange.mode, feed, roundTrips.marketHash, roundTrips.stateHash, wallNs, log);
         }
     }
 

@@ -51,10 +51,10 @@ final class MmpFlowTest {
                 row,time_ns,account,symbol,mmp_group,limit,bought,sold,frozen_until
                 7,7,MM,XYZ,,NET,2.75,0,
                 7,7,MM,,TECH,QUANTITY,2.75,0,3000007
-                """, Files.readString(fixture.engineFile(MmpFile.NAME)));
+                """, Files.readString(fixture.engineFile(RunFiles.MMP)));
 
         flow(SWEEP.replace("2.75", "1")).runEngine(0);
-        assertFalse(Files.exists(fixture.engineFile(MmpFile.NAME)));
+        assertFalse(Files.exists(fixture.engineFile(RunFiles.MMP)));
     }
 
     @Test
@@ -65,7 +65,7 @@ final class MmpFlowTest {
         assertEquals(
                 fixture.runEngine(0).rejectedByReason(), fixture.runEmbedded(0).rejectedByReason());
         assertEquals(List.of(), fixture.engine("book.csv"));
-        for (String name : List.of(MmpFile.NAME, RefusalsFile.NAME, "book.csv")) {
+        for (String name : List.of(RunFiles.MMP, RefusalsFile.NAME, "book.csv")) {
             assertEquals(Files.readString(fixture.engineFile(name)), Files.readString(fixture.embeddedFile(name)));
         }
     }
