@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	schemaVersion = 3
+	schemaVersion = 4
 	headerLength  = 8
 	// Longer than the manual's 5 s, because tests run on busy machines.
 	silence = 30 * time.Second
@@ -57,7 +57,14 @@ func (s schema[M]) decode(m message, into codec[M]) bool {
 	if m.schema() != into.SbeSchemaId() || m.template() != into.SbeTemplateId() {
 		return false
 	}
-	check(into.Decode(s.marshaller(), bytes.NewReader(m[headerLength:]), m.version(), m.blockLength(), false))
+	// The generated decoder would take the rest of a longer block for the first group.
+	body := m[headerLength:]
+	known := m.blockLength()
+	if known > into.SbeBlockLength() {
+		known = into.SbeBlockLength()
+	}
+	parts := io.MultiReader(bytes.NewReader(body[:known]), bytes.NewReader(body[m.blockLength():]))
+	check(into.Decode(s.marshaller(), parts, m.version(), known, false))
 	return true
 }
 

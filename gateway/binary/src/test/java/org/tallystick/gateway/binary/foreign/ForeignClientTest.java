@@ -203,13 +203,13 @@ final class ForeignClientTest {
                     """
                     ALICE has account 2
                     ABC is instrument 2 with 2 decimals
-                    version 0, block 133: order 101, execType 0, leaves 100
-                    version 2, block 342: order 101, execType F, leaves 0, 100 at 1005, fee 201
-                    version 0, block 133: order 102, execType 0, leaves 20
-                    version 0, block 133: order 102, execType 4, leaves 0
-                    version 0, block 133: order 103, execType 8, leaves 0
-                    version 1, block 296: order 104, execType 0, leaves 50, displays 10
-                    version 2, block 342: order 105, execType 0, leaves 50, displays 10, tagged 7
+                    version 0, block 141: order 101, execType 0, leaves 100
+                    version 2, block 350: order 101, execType F, leaves 0, 100 at 1005, fee 201
+                    version 0, block 141: order 102, execType 0, leaves 20
+                    version 0, block 141: order 102, execType 4, leaves 0
+                    version 0, block 141: order 103, execType 8, leaves 0
+                    version 1, block 304: order 104, execType 0, leaves 50, displays 10
+                    version 2, block 350: order 105, execType 0, leaves 50, displays 10, tagged 7
                     book [{1000 20 2} {900 5 1} {1005 200 1}]
                     drop copy 6 to 12
                     """,
