@@ -31,17 +31,11 @@ function table({ header, rows }) {
   return element("table", {}, row(header, "th"), ...rows.map((cells) => row(cells, "td")));
 }
 
-/** An anchor before a heading is its former id, which older releases cite. */
-function paragraph(token) {
-  const id = token.text.match(/^<a id="([\w-]+)"><\/a>$/)?.[1];
-  return id ? element("a", { id }) : wrapped("p")(token);
-}
-
 const BUILDERS = {
   heading,
   link,
   table,
-  paragraph,
+  paragraph: wrapped("p"),
   blockquote: wrapped("blockquote"),
   strong: wrapped("strong"),
   em: wrapped("em"),
@@ -57,8 +51,7 @@ function toNodes(token) {
 
 function markTarget() {
   document.querySelector(".cited")?.classList.remove("cited");
-  const found = byId(location.hash.slice(1));
-  const target = found?.matches("#manual > a") ? found.nextElementSibling : found;
+  const target = byId(location.hash.slice(1));
   target?.classList.add("cited");
   target?.scrollIntoView();
 }

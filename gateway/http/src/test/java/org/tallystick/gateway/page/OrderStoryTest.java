@@ -85,8 +85,7 @@ class OrderStoryTest extends InBrowser {
                 .shows("#manual table", "HALTED");
         assertEquals(16, alice.box(".cited", "top"), 1);
 
-        // Earlier releases cite this section by its former heading.
-        alice.run("location.hash = '19-dark-orders'");
+        alice.run("location.hash = '19-limit-if-touched-orders'");
         alice.shows(".cited", "19. Limit-if-touched orders");
 
         // This link leads into another folder of the manual.
