@@ -62,7 +62,14 @@ final class VenueHostsTest {
     @Test
     @Tag("campaign")
     void shouldUpgradeTheLastReleaseHostByHostUnderLoad() throws IOException, InterruptedException {
-        run(HostsTrial.INSTALL + Release.last().launcher(), "start", "load", "upgrade", "firewall", "restart-leader", "count");
+        run(
+                HostsTrial.INSTALL + Release.last().launcher(),
+                "start",
+                "load",
+                "upgrade",
+                "firewall",
+                "restart-leader",
+                "count");
     }
 
     private void run(String... steps) throws IOException {
