@@ -90,8 +90,6 @@ nodeKey=/keys/nodes.key
 bootstrapKey={{ join "," .root.Values.keys.bootstrap }}
 metrics=0.0.0.0:9100
 {{- $settings := .root.Values.node.settings }}
-{{- /* It is the default, and an older image does not know the word. */}}
-{{- if eq (toString ($settings).threading) "auto" }}{{ $settings = omit $settings "threading" }}{{ end }}
 {{- range $key, $value := $settings }}
 {{- /* Helm would write a large number with an exponent. */}}
 {{ $key }}={{ kindIs "float64" $value | ternary (int64 $value) $value }}
