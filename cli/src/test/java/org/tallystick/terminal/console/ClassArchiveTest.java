@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.tallystick.base.AtomicFile;
 import org.tallystick.base.InheritedCollector;
 
 /** The launcher and its class-data archive, in an installation whose program does nothing else. */
@@ -58,7 +59,7 @@ final class ClassArchiveTest {
         library = Files.createDirectories(root.resolve("lib")).resolve("library.jar");
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        writeJar(library, manifest, ClassArchive.class, InheritedCollector.class);
+        writeJar(library, manifest, ClassArchive.class, InheritedCollector.class, AtomicFile.class);
         manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, Program.class.getName());
         manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, "lib/library.jar");
         writeJar(root.resolve("tally.jar"), manifest, Program.class);
