@@ -3,9 +3,10 @@ package org.tallystick.terminal.console;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -31,13 +32,13 @@ public final class Json {
 
     /** The same after a conversion of each value, also of the nested ones. */
     public static String of(Object value, UnaryOperator<Object> conversion) {
-        StringWriter text = new StringWriter();
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
         try (JsonGenerator out = FACTORY.createGenerator(text)) {
             write(out, value, conversion);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return text.toString();
+        return text.toString(StandardCharsets.UTF_8);
     }
 
     private static void write(JsonGenerator out, Object given, UnaryOperator<Object> conversion) throws IOException {

@@ -26,6 +26,7 @@ import org.tallystick.codecs.types.RestateReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.codecs.types.Standing;
 import org.tallystick.flow.paper.BacktestAccount;
+import org.tallystick.gateway.http.ApiText;
 import org.tallystick.gateway.market.JsonFields;
 import org.tallystick.gateway.market.OrderJson;
 import org.tallystick.terminal.console.Json;
@@ -47,6 +48,8 @@ final class PlainOrders implements DropCopyListener, EventHandler {
     private final OrderReplacedDecoder replaced = new OrderReplacedDecoder();
     private Consumer<String> onFill = fill -> {};
     private Order newest;
+    private long lastTimeNs = ABSENT;
+    private String lastTime;
 
     static final class Order extends OrderJson {
         ReplicaBook book;
@@ -61,7 +64,7 @@ final class PlainOrders implements DropCopyListener, EventHandler {
         final List<Json.Raw> fills = new ArrayList<>();
     }
 
-    private static final class Fields implements JsonFields {
+    private final class Fields implements JsonFields {
         final Map<String, Object> values = new LinkedHashMap<>();
 
         @Override
@@ -69,6 +72,16 @@ final class PlainOrders implements DropCopyListener, EventHandler {
             if (value != null) {
                 values.put(name, value);
             }
+        }
+
+        /** All orders of a step have the same time, and formatting it is slow. */
+        @Override
+        public void putTime(String name, long timeNs) {
+            if (timeNs != lastTimeNs) {
+                lastTimeNs = timeNs;
+                lastTime = ApiText.time(timeNs);
+            }
+            put(name, lastTime);
         }
     }
 
@@ -234,7 +247,6 @@ final class PlainOrders implements DropCopyListener, EventHandler {
         List<Map<String, Object>> open = new ArrayList<>();
         for (Order order : live.values()) {
             if (order.book == null) {
-
                 return null;
             }
             if (ticker.isEmpty() || ticker.equals(order.book.symbol())) {
@@ -244,7 +256,7 @@ final class PlainOrders implements DropCopyListener, EventHandler {
         return Json.of(open);
     }
 
-    private static Map<String, Object> fieldsOf(Order order) {
+    private Map<String, Object> fieldsOf(Order order) {
         Fields json = begin(order, order.book, order.name);
         order.writeOrder(json);
         if (order.openQty > 0) {
@@ -255,7 +267,7 @@ final class PlainOrders implements DropCopyListener, EventHandler {
     }
 
     /** Ticker and client order id can change while an order is live. */
-    private static Fields begin(Order order, ReplicaBook book, String name) {
+    private Fields begin(Order order, ReplicaBook book, String name) {
         order.instrument(book.instrumentId(), book.symbol(), book.priceDecimals(), book.qtyDecimals());
         order.clientId = name.isEmpty() ? null : name;
         return new Fields();
