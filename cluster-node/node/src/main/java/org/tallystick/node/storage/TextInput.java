@@ -13,7 +13,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
-import java.util.stream.IntStream;
+import java.util.regex.Pattern;
 import org.mozilla.universalchardet.UniversalDetector;
 
 /**
@@ -27,6 +27,9 @@ public final class TextInput extends InputStream {
     private static final int MARK_LENGTH = 4;
     private static final char MARK = '\uFEFF';
     private static final String REMEDY = ": save it as UTF-8";
+
+    /** Four Cyrillic letters, or two Chinese or Korean characters. No Western word has four accented letters in a row. */
+    private static final Pattern NON_LATIN_WORD = Pattern.compile("[\\xa1-\\xfe]{4}");
 
     private final BufferedInputStream in;
     private final byte[] block = new byte[BLOCK_LENGTH];
@@ -59,8 +62,8 @@ public final class TextInput extends InputStream {
     }
 
     /**
-     * The detector is not asked about valid UTF-8, because it takes five times "Telefónica" for Chinese. Its rarer
-     * verdicts are rejected, because it also takes "größe" in Windows-1252 for Greek.
+     * The detector alone would misread ordinary files: it takes five times "Telefónica" in UTF-8 for Chinese, and "größe"
+     * in Windows-1252 for Greek. So it decides only between other scripts, and its unreliable verdicts are rejected.
      */
     private static Charset charsetOf(byte[] sample) throws IOException {
         if (!StandardCharsets.UTF_8
@@ -69,12 +72,14 @@ public final class TextInput extends InputStream {
                 .isError()) {
             return StandardCharsets.UTF_8;
         }
-        // The detector ignores no-break spaces, with which spreadsheets group digits.
-        boolean hasOnlySpaces =
-                IntStream.range(0, sample.length).allMatch(i -> sample[i] >= 0 || sample[i] == (byte) 0xA0);
-        String name =
-                hasOnlySpaces ? "WINDOWS-1252" : UniversalDetector.detectCharset(new ByteArrayInputStream(sample));
-        if (name == null || !name.matches("UTF-.*|WINDOWS-125[12]|GB18030|BIG5|SHIFT_JIS|EUC-KR")) {
+        String name = String.valueOf(UniversalDetector.detectCharset(new ByteArrayInputStream(sample)));
+        if (!name.matches("UTF-.*|SHIFT_JIS|BIG5")
+                && !NON_LATIN_WORD
+                        .matcher(new String(sample, StandardCharsets.ISO_8859_1))
+                        .find()) {
+            return Charset.forName("windows-1252");
+        }
+        if (!name.matches("UTF-.*|WINDOWS-1251|GB18030|SHIFT_JIS|EUC-KR")) {
             throw new CharConversionException("is not UTF-8, and its encoding cannot be told" + REMEDY);
         }
         return Charset.forName(name);

@@ -36,6 +36,10 @@ final class TextInputTest {
         "windows-1252, Zürich, 1",
         "windows-1252, Société Générale, 50",
         "windows-1252, 1\u00A0810, 1",
+        "windows-1252, Straße, 50",
+        "windows-1252, größe, 5",
+        "windows-1252, Ação, 5",
+        "windows-1252, ±5 %, 50",
         "windows-1251, Газпром, 1",
         "Shift_JIS, トヨタ自動車, 5",
         "GBK, 贵州茅台, 5"
@@ -58,7 +62,8 @@ final class TextInputTest {
     void shouldRejectWhatItCannotDecode() throws IOException {
         assertRejected("UTF-16 without a byte-order mark", ASCII.getBytes(StandardCharsets.UTF_16LE));
         assertRejected("UTF-16 without a byte-order mark", ASCII.getBytes(StandardCharsets.UTF_16BE));
-        assertRejected("cannot be told", "ABC,größe\n".repeat(5).getBytes("windows-1252"));
+        assertRejected("cannot be told", "ABC,平安\n".getBytes("GBK"));
+        assertRejected("cannot be told", "ABC,台積電\n".repeat(5).getBytes("Big5"));
         assertRejected("cannot be told", "ABC,平安银行\n".getBytes("GBK"));
 
         byte[] mixed = ("Zürich\n" + ASCII).getBytes(StandardCharsets.UTF_8);
