@@ -53,6 +53,7 @@
     <netty.version>4.2.22.Final</netty.version>
     <zstd.version>1.5.7-28</zstd.version>
     <duckdb.version>2.0.0.1</duckdb.version>
+    <parquet.version>1.18.2</parquet.version>
     <postgresql.driver.version>42.7.15</postgresql.driver.version>
     <jline.version>4.6.0</jline.version>
     <picocli.version>4.7.7</picocli.version>
@@ -227,6 +228,22 @@
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
         <version>${zstd.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-column</artifactId>
+        <version>${parquet.version}</version>
+        <exclusions>
+          <exclusion>
+            <!-- For columns of geometry. -->
+            <groupId>org.locationtech.jts</groupId>
+            <artifactId>jts-core</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>javax.annotation</groupId>
+            <artifactId>javax.annotation-api</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.duckdb</groupId>

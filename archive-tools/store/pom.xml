@@ -12,7 +12,7 @@
   <artifactId>tallystick-store</artifactId>
 
   <name>tallystick-store</name>
-  <description>Events as rows of tables, and the SQL stores that keep them: DuckDB and PostgreSQL.</description>
+  <description>Events as rows of tables, and what keeps them: a history of Parquet files, DuckDB and PostgreSQL.</description>
 
   <dependencies>
     <dependency>
@@ -25,6 +25,18 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.parquet</groupId>
+      <artifactId>parquet-column</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
       <groupId>org.duckdb</groupId>

@@ -50,7 +50,11 @@ class ModuleArrowsTest {
                     "org.HdrHistogram com.github.luben.zstd org.apache.commons.compress de.siegmar.fastcsv" + JACKSON),
             new Arrows("client/connector", "connector", "codecs client-api", JACKSON),
             new Arrows("client/examples", "examples", "codecs client-api embedded", ""),
-            new Arrows("archive-tools/store", "store", "codecs client-api", "org.duckdb org.postgresql jdk.net"),
+            new Arrows(
+                    "archive-tools/store",
+                    "store",
+                    "codecs client-api",
+                    "org.duckdb org.postgresql jdk.net org.apache.parquet com.github.luben.zstd com.fasterxml.jackson"),
             new Arrows(
                     "archive-tools",
                     "archive-tools",

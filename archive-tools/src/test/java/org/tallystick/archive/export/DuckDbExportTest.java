@@ -26,9 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.archive.feed.ExportFeed;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeFolder;
-import org.tallystick.archive.store.RowRange;
 import org.tallystick.archive.store.RowStore;
-import org.tallystick.archive.store.StoreQueries;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
@@ -124,22 +122,6 @@ final class DuckDbExportTest extends StoreExportContract {
                     left.map(path -> path.getFileName().toString()).toList());
         }
         OlderDuckDbTest.assertHasOlderFormat(folder.resolve("store-1.duckdb"));
-    }
-
-    @Test
-    void shouldRecognizeDamageThatAQueryFinds() throws IOException {
-        fill();
-        Path file = folder.resolve("store-1.duckdb");
-        try (RowStore store = RowStore.cache(file, RowStore.CACHE_MB)) {
-            store.openForReading();
-            Files.write(file, new byte[(int) Files.size(file)]);
-
-            ExportException failure = assertThrows(
-                    ExportException.class,
-                    () -> new StoreQueries(store).trades(1, RowRange.upTo(Long.MAX_VALUE, true, 5)));
-
-            assertTrue(StoreQueries.isDamage(failure), failure::getMessage);
-        }
     }
 
     @Test

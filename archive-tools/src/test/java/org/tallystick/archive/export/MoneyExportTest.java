@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +28,7 @@ import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.SolventDay;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.store.FileFormat;
-import org.tallystick.archive.store.RowRange;
 import org.tallystick.archive.store.RowStore;
-import org.tallystick.archive.store.StoreQueries;
-import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.codecs.types.ClockMode;
@@ -263,52 +259,5 @@ final class MoneyExportTest {
     private void assertHas(String table, String part) throws IOException {
         String text = Files.readString(folder.resolve(table + ".csv"));
         assertTrue(text.contains(part), text);
-    }
-
-    @Test
-    void shouldPageTheTransfersOfAnAccountInBothDirections() throws SQLException {
-        Scenario node = new ClearedDay(ClockMode.LOG).node;
-        try (RowStore store = RowStore.cache(folder.resolve("cache.duckdb"), RowStore.CACHE_MB)) {
-            feed(node, store.name(), Long.MAX_VALUE);
-            store.open(ExportOptions.ALL);
-            // So many events lie between the transfers that the search needs several steps.
-            try (Statement statement = store.connection().createStatement()) {
-                statement.execute(
-                        "UPDATE transfers SET seq = seq * 20000; UPDATE export_checkpoint SET next_seq = next_seq * 20000");
-            }
-            List<Long> all =
-                    StoreExportContract.rows(
-                                    store.connection(), "SELECT seq FROM statements WHERE account_id = 11 ORDER BY seq")
-                            .stream()
-                            .map(Long::valueOf)
-                            .toList();
-            StoreQueries queries = new StoreQueries(store);
-
-            assertEquals(
-                    all.subList(2, 6),
-                    seqs(queries.transfersOf(
-                            0,
-                            11,
-                            0,
-                            0,
-                            false,
-                            RowRange.upTo(Long.MAX_VALUE, true, 4).after(all.get(1)))));
-            assertEquals(
-                    List.of(all.get(4), all.get(3), all.get(2)),
-                    seqs(queries.transfersOf(0, 11, 0, 0, false, RowRange.upTo(all.get(4), false, 3))));
-            assertEquals(
-                    all.size(),
-                    queries.transfersOf(0, 11, 0, 0, false, RowRange.upTo(Long.MAX_VALUE, false, 100))
-                            .size());
-            assertEquals(
-                    "HOLD",
-                    queries.transfersOf(0, 12, 98, 0, true, RowRange.upTo(Long.MAX_VALUE, true, 2))
-                            .get(1)
-                            .text("kind"));
-        }
-    }
-
-    private static List<Long> seqs(List<EventRow> rows) {
-        return rows.stream().map(EventRow::seq).toList();
     }
 }

@@ -1,6 +1,7 @@
 package org.tallystick.archive.export;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,13 +9,16 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CancellationException;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.archive.store.Retention;
+import org.tallystick.archive.history.Conversion;
+import org.tallystick.archive.history.HistoryFolder;
+import org.tallystick.archive.store.DuckDb;
 import org.tallystick.archive.store.RowStore;
 import org.tallystick.archive.store.ShardedStore;
 import org.tallystick.archive.table.ExportOptions;
@@ -55,18 +59,30 @@ final class OlderDuckDbTest {
     }
 
     @Test
-    void shouldOpenTheHistoryOfAGateway() throws IOException, SQLException {
-        ExportOptions options = new ExportOptions(ExportTable.OF_EVENTS, TimeUnit.MINUTES.toNanos(1), 10);
-        try (RowStore store = RowStore.cache(unpack("history.duckdb"), RowStore.CACHE_MB)) {
-            assertEquals(LAST_SEQ, store.open(options).lastSeq());
+    void shouldConvertTheHistoryOfAGatewayAgainAfterAnInterruption() throws IOException {
+        Path old = Files.move(unpack("history.duckdb"), folder.resolve("history-0.duckdb"));
+        if (Files.exists(folder.resolve("history.duckdb.wal"))) {
+            Files.move(folder.resolve("history.duckdb.wal"), DuckDb.logOf(old));
+        }
+        try (HistoryFolder history = new HistoryFolder(folder)) {
+            history.load();
+            assertThrows(
+                    CancellationException.class, new Conversion(history, () -> true, text -> {})::fillEmptyHistory);
+            assertEquals(0, history.load().manifest().lastSeq());
 
-            assertEquals(800, new Retention(store).start().afterSeq());
-            assertCounts(store, Map.of("orders", 161, "trades", 48, "book_levels", 116));
+            Conversion conversion = new Conversion(history, () -> false, text -> {});
+            conversion.fillEmptyHistory();
+            conversion.retireOldHistories("_kept");
+
+            HistoryFolder.State state = history.load();
+            assertEquals(LAST_SEQ, state.manifest().lastSeq());
+            assertEquals(800, state.manifest().start().afterSeq());
             assertEquals(
-                    List.of("244.1 MiB false"),
-                    StoreExportContract.rows(
-                            store.connection(),
-                            "SELECT current_setting('memory_limit'), current_setting('autoinstall_known_extensions')"));
+                    List.of(161L, 48L, 116L),
+                    Stream.of(ExportTable.ORDERS, ExportTable.TRADES, ExportTable.BOOK_LEVELS)
+                            .map(state.segments().get(0)::rows)
+                            .toList());
+            assertEquals(List.of(), List.of(folder.toFile().list((parent, name) -> name.contains("duckdb"))));
         }
     }
 

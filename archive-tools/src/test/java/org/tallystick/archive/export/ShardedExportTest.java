@@ -35,7 +35,7 @@ final class ShardedExportTest {
     @TempDir
     private Path folder;
 
-    private static Scenario day(int shard) {
+    static Scenario day(int shard) {
         return new ClearedDay(new Scenario(ClockMode.LOG).open(genesis -> {
                     ClearedDay.withClearing(genesis);
                     genesis.shard = shard;
@@ -104,7 +104,7 @@ final class ShardedExportTest {
         assertTrue(message.contains(text), message);
     }
 
-    private static void feed(String address, Map<Integer, Scenario> shards, long untilNs) {
+    static void feed(String address, Map<Integer, Scenario> shards, long untilNs) {
         try (ShardedStore whole = new ShardedStore(address)) {
             CompletableFuture.allOf(whole.open(shards.keySet(), ExportOptions.ALL, notice -> {}).entrySet().stream()
                             .map(store -> CompletableFuture.runAsync(

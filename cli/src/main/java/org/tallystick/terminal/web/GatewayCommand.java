@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.agrona.IoUtil;
+import org.tallystick.archive.history.SegmentStore;
 import org.tallystick.archive.proof.SealFolder;
-import org.tallystick.archive.store.RowStore;
 import org.tallystick.base.OwnerOnly;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.client.access.Shard;
@@ -127,8 +127,16 @@ public final class GatewayCommand extends ServerCommand {
             names = "--keep-history",
             paramLabel = "TIME",
             description =
-                    "Deletes older trades, orders and statements from the gateway's database, such as 30d; default: keeps all.")
+                    "Deletes older trades, orders and statements from the history, such as 30d; default: keeps all.")
     private Duration keepHistory;
+
+    @Option(
+            names = "--export",
+            paramLabel = "FILE",
+            description =
+                    "Keeps a DuckDB file with the tables and views of 'log export', as views of the history. It can"
+                            + " be queried at any time. An export's file of that name is converted.")
+    private Path export;
 
     @Option(
             names = "--funding-every",
@@ -141,8 +149,8 @@ public final class GatewayCommand extends ServerCommand {
     @Option(
             names = "--history-memory",
             paramLabel = "MB",
-            description = "Memory of that database, beside the heap; default: ${DEFAULT-VALUE}.")
-    private int historyMemoryMb = RowStore.CACHE_MB;
+            description = "Memory for queries of the history, beside the heap; default: ${DEFAULT-VALUE}.")
+    private int historyMemoryMb = SegmentStore.MEMORY_MB;
 
     @Option(
             names = "--seal",
@@ -363,6 +371,7 @@ public final class GatewayCommand extends ServerCommand {
                 .maxConnections(maxConnections)
                 .timeout(timeout)
                 .keepHistory(keepHistory)
+                .export(export)
                 .fundingIntervals(fundingIntervals)
                 .historyMemoryMb(historyMemoryMb)
                 .log(this::log);

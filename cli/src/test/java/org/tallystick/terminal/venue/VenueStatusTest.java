@@ -143,8 +143,6 @@ final class VenueStatusTest {
         WebClient web = new WebClient(URI.create("http://" + address(0)));
         trade();
         web.await(TRADES, answer -> answer.json().path("trades").size() == 1);
-        Path history = disk.resolve("gateway/history-0.duckdb");
-        Path original = Files.createLink(disk.resolve("original"), history);
 
         Path filling = Files.write(
                 disk.resolve("filling"), new byte[(int) disk.toFile().getUsableSpace() - (4 << 20)]);
@@ -172,7 +170,7 @@ final class VenueStatusTest {
         assertEquals(
                 trades.get(),
                 web.get(TRADES + "?limit=1000").ok().path("trades").size());
-        assertTrue(Files.isSameFile(original, history));
+        assertFalse(Files.readString(dir.resolve("logs/http-0.log")).contains("is rebuilt"));
     }
 
     private void trade() {

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.tallystick.archive.store.RowStore;
+import org.tallystick.archive.history.SegmentStore;
 import org.tallystick.client.access.ExchangeEndpoint;
 import org.tallystick.gateway.common.ServerCertificate;
 import org.tallystick.gateway.common.Tls;
@@ -40,7 +40,8 @@ import org.tallystick.gateway.socket.SocketLimits;
  * @param window         trades and reports that stay in memory
  * @param socketLimits   bounds of the WebSocket
  * @param keepHistory    how long the store keeps rows, in engine time; null for ever
- * @param historyMemoryMb megabytes of memory that the store may use
+ * @param historyMemoryMb megabytes of memory that queries of the history may use
+ * @param export a DuckDB file that gets views of the history; null for none
  * @param seal           folder of the seal whose proofs are served; null for none
  * @param cookieSecret   file with the secret of cookies; null for one that is made in the folder
  * @param backup         has the events that the nodes have purged; null for none
@@ -69,6 +70,7 @@ public record GatewayConfig(
         SocketLimits socketLimits,
         Duration keepHistory,
         int historyMemoryMb,
+        Path export,
         Path seal,
         Path cookieSecret,
         Path backup,
@@ -84,6 +86,9 @@ public record GatewayConfig(
         require(
                 historyMemoryMb >= MIN_HISTORY_MB,
                 "--history-memory " + historyMemoryMb + ": expected " + MIN_HISTORY_MB + " or more");
+        require(
+                export == null || keepHistory == null,
+                "--export has all events, so it does not go with --keep-history");
         require(
                 seal == null || recorded == null,
                 "--seal is for a live exchange; 'tally seal prove' reads a recorded day");
@@ -148,7 +153,8 @@ public record GatewayConfig(
         private Consumer<String> log = System.err::println;
         private int window = MarketState.WINDOW;
         private Duration keepHistory;
-        private int historyMemoryMb = RowStore.CACHE_MB;
+        private int historyMemoryMb = SegmentStore.MEMORY_MB;
+        private Path export;
         private Path seal;
         private Path cookieSecret;
         private Path backup;
@@ -246,6 +252,11 @@ public record GatewayConfig(
             return this;
         }
 
+        public Builder export(Path value) {
+            export = value;
+            return this;
+        }
+
         public Builder seal(Path value) {
             seal = value;
             return this;
@@ -290,6 +301,7 @@ public record GatewayConfig(
                     SocketLimits.DEFAULT,
                     keepHistory,
                     historyMemoryMb,
+                    export,
                     seal,
                     cookieSecret,
                     backup,

@@ -63,6 +63,7 @@ public final class LocalGateway implements AutoCloseable {
                             () -> cursor.poll(cursor.nextSeq() + EVENTS_A_POLL), () -> true, cursor::close);
                 }),
                 HistoryStore.Limits.DEFAULT,
+                null,
                 log);
         present = new View(events, trail);
         link = new DirectLink(exchange, participant, present.market, trail, () -> {

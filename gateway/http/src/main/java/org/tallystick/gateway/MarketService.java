@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.archive.feed.RecordedStream;
+import org.tallystick.archive.store.ViewFile;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventHandler;
@@ -110,20 +111,22 @@ final class MarketService implements AutoCloseable {
      * @param before the loss that has ended the service before this one, or null
      */
     Dispatcher start(Sites sites, HistoryLoss before) throws IOException {
-        Entrance entrance = startShard(sites, before).entrance();
+        Entrance entrance = startShard(ViewFile.NO_SHARD, sites, before).entrance();
         sockets = own(new SocketHub(market, day, loss, config.socketLimits(), config.log(), this::onFailure));
         return new Dispatcher(routes, entrance, config.log());
     }
 
     /** The same without sockets and dispatcher, which the shards of a gateway have in common. */
-    ServedShard startShard(Sites sites, HistoryLoss before) throws IOException {
+    ServedShard startShard(int shard, Sites sites, HistoryLoss before) throws IOException {
         Identities identities = new Identities(config, market, credentials, allowances);
         HistoryStore.Limits limits = new HistoryStore.Limits(config.keepHistory(), config.historyMemoryMb());
-        store = own(
-                new HistoryStore(folder, config.exchange() == null ? play() : follow(before), limits, config.log()));
+        HistoryStore.Origin origin = config.exchange() == null ? play() : follow(before);
+        HistoryStore.Export export = config.export() == null ? null : new HistoryStore.Export(config.export(), shard);
+        store = new HistoryStore(() -> folder, origin, limits, export, config.log());
+        // It is closed last, so that it gets the events of the sessions that end with the gateway.
+        parts.addLast(store);
         firstSeq = market.seq();
         store.want(firstSeq);
-        store.yieldTo(lag::eventSeq);
         routes.get("/openapi.json", RouteRole.PUBLIC, Scope.GATEWAY, call -> OpenApi.describe(routes))
                 .local();
         routes.get("/health", RouteRole.PUBLIC, Scope.STATUS, call -> health()).jsonOnly();
@@ -179,7 +182,8 @@ final class MarketService implements AutoCloseable {
                 market::savedFeed,
                 market.listings()::definitionRows,
                 keeper.filled(),
-                keeper::filledSeq);
+                keeper::filledSeq,
+                served::generation);
     }
 
     private void syncTokens() {
@@ -203,7 +207,8 @@ final class MarketService implements AutoCloseable {
 
     private EventSource eventsForStore(Checkpoint place, EventHandler handler) {
         if (place.nextSeq() - 1 > market.seq()) {
-            throw new ExportException("it has " + (place.nextSeq() - 1) + " events, more than the stream");
+            throw ExportException.ofDivergedHistory(
+                    "it has " + (place.nextSeq() - 1) + " events, more than the stream", null);
         }
         EventRecord.Cursor reader = new WholeRecord(record.nodes(), record.backup(), config.log()).read(place, handler);
         // The end of a node that lags is not the end of the stream.
@@ -299,7 +304,7 @@ final class MarketService implements AutoCloseable {
         long unstored = service == null ? 0 : Math.max(0, lag.eventSeq() - service.store.storedSeq());
         lag.addTo(metrics, labels);
         metrics.add("exchange_connected", "1 while connected to the exchange.", isConnected ? 1 : 0, labels)
-                .add("history_lag_events", "Events read, but not yet in the history database.", unstored, labels);
+                .add("history_lag_events", "Events read, but not yet in the history.", unstored, labels);
     }
 
     /** Logs how far the past is read, every few seconds until it is done. */

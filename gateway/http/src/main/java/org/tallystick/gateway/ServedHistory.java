@@ -66,6 +66,10 @@ final class ServedHistory implements EventHandler {
         next.onEvent(eventSeq, topic, templateId, buffer, offset, length);
     }
 
+    synchronized long generation() {
+        return generation;
+    }
+
     private synchronized void onRestored(long begun) {
         generation = begun;
         if (onRestore != null) {

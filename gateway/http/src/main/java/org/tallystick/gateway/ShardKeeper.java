@@ -153,7 +153,7 @@ final class ShardKeeper implements AutoCloseable {
         MarketService service = new MarketService(config, folder, shared.allowances, lag, ended);
         try (service) {
             slot.leave("the gateway is reading its market");
-            ServedShard served = service.startShard(shared.sites, loss);
+            ServedShard served = service.startShard(shard.number(), shared.sites, loss);
             loss = null;
             shared.routes.learn(served);
             serving = service;

@@ -7,19 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.tallystick.archive.store.RowStore;
-import org.tallystick.archive.table.ExportOptions;
-import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.trading.Trader;
 import org.tallystick.gateway.common.TokenStore;
 import org.tallystick.gateway.http.ApiJson;
@@ -215,45 +214,44 @@ class OrderEntryTest {
     }
 
     @Test
-    void shouldTradeAndFindOwnOrdersAfterAFloodWithoutTheHistory() {
+    void shouldTradeAndFindOwnOrdersAfterAFloodWithoutTheHistory() throws IOException {
         String body = "{" + BID + ",'clientOrderID':'kept'}";
-        // The third gateway cannot open a database that is open here.
-        try (RowStore held = RowStore.at("duckdb:" + fixture.folder().resolve("history-2.duckdb"))) {
-            held.open(new ExportOptions(ExportTable.OF_EVENTS, TimeUnit.MINUTES.toNanos(1), 10));
-            try (Gateway behind = fixture.start(config -> config.window(100))) {
-                WebClient user = alice.at(behind.address());
-                JsonNode first = user.post(make, body).ok();
-                String busy = limit(user, "buy", 1300, "9.05");
-                fixture.setUp(market -> {
-                    Trader seller = market.participant("FLOODER").trader("FLOODER");
-                    for (int i = 0; i < 130; i++) {
-                        seller.order("T" + assets).sell(10).limit(9_05).send();
-                    }
-                    seller.await(() -> seller.pendingRequests() == 0);
-                });
+        // The third gateway cannot create the directory for its newest rows.
+        Path blocked = Files.createSymbolicLink(fixture.folder().resolve("history-unfinished/2"), Path.of("nowhere"));
+        try (Gateway behind = fixture.start(config -> config.window(100))) {
+            WebClient user = alice.at(behind.address());
+            JsonNode first = user.post(make, body).ok();
+            String busy = limit(user, "buy", 1300, "9.05");
+            fixture.setUp(market -> {
+                Trader seller = market.participant("FLOODER").trader("FLOODER");
+                for (int i = 0; i < 130; i++) {
+                    seller.order("T" + assets).sell(10).limit(9_05).send();
+                }
+                seller.await(() -> seller.pendingRequests() == 0);
+            });
 
-                fixture.setUp(market -> {
-                    Trader flooder = market.trader("FLOODER");
-                    for (int i = 0; i < 150; i++) {
-                        flooder.order("T" + assets).sell(10).limit(9_00).send();
-                        if (i >= 10) {
-                            flooder.order("T" + assets).buy(10).limit(9_00).send();
-                        }
+            fixture.setUp(market -> {
+                Trader flooder = market.trader("FLOODER");
+                for (int i = 0; i < 150; i++) {
+                    flooder.order("T" + assets).sell(10).limit(9_00).send();
+                    if (i >= 10) {
+                        flooder.order("T" + assets).buy(10).limit(9_00).send();
                     }
-                    flooder.await(() -> flooder.pendingRequests() == 0);
-                });
+                }
+                flooder.await(() -> flooder.pendingRequests() == 0);
+            });
 
-                assertEquals(
-                        "503 HISTORY_UNAVAILABLE", user.get("/orders/ended").error());
-                assertEquals(
-                        "FILLED 10",
-                        user.get("/orders/" + first.get("orderID").asText()).text("status", "fills/9/qty"));
-                assertEquals("FILLED", user.get("/orders/by-client-id/kept").text("status"));
-                assertEquals(first, user.post(make, body).ok());
-                String live = limit(user, "buy", 10, "9.5");
-                assertEquals("9.50", user.get(asset + "/data/LOBSnapshot").text("bids/0/price"));
-                assertCountsMissingFillsAndCancels(user, busy, live);
-            }
+            assertEquals("503 HISTORY_UNAVAILABLE", user.get("/orders/ended").error());
+            assertEquals(
+                    "FILLED 10",
+                    user.get("/orders/" + first.get("orderID").asText()).text("status", "fills/9/qty"));
+            assertEquals("FILLED", user.get("/orders/by-client-id/kept").text("status"));
+            assertEquals(first, user.post(make, body).ok());
+            String live = limit(user, "buy", 10, "9.5");
+            assertEquals("9.50", user.get(asset + "/data/LOBSnapshot").text("bids/0/price"));
+            assertCountsMissingFillsAndCancels(user, busy, live);
+        } finally {
+            Files.delete(blocked);
         }
     }
 

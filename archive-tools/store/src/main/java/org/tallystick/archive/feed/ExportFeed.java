@@ -38,6 +38,9 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
     /** Events of a batch beside a running exchange. DuckDB syncs each batch at once, and a node on the same disk waits meanwhile. */
     public static final int LIVE_BATCH_EVENTS = 20_000;
 
+    /** Events of a batch that is written at once. Its rows stay in the CPU's cache until they are copied. */
+    private static final int DIRECT_BATCH_EVENTS = 1_000;
+
     /** Saved books are written again after an event for so many of their bytes, so large books do not slow an export. */
     private static final int BOOK_BYTES_AN_EVENT = 16;
 
@@ -46,7 +49,10 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
     private final ExportCheckpoint from;
     private final int batchEvents;
     private final boolean hasBooks;
+
+    /** Null if the reader's thread writes. */
     private final ExecutorService thread;
+
     private Future<?> written = CompletableFuture.completedFuture(null);
     private RowBatch batch;
     private RowBatch other;
@@ -75,6 +81,11 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
                 sink,
                 batchEvents,
                 Executors.newSingleThreadExecutor(Daemons.named("export-writer")));
+    }
+
+    /** A feed without a second thread, for a sink that takes little time. */
+    public static ExportFeed direct(ExportOptions options, Names names, ExportCheckpoint from, RowSink sink) {
+        return new ExportFeed(options, names, from, sink, DIRECT_BATCH_EVENTS, null);
     }
 
     ExportFeed(
@@ -272,6 +283,9 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
     /** Ends; without {@link #finish} the present rows are not written. */
     @Override
     public void close() {
+        if (thread == null) {
+            return;
+        }
         thread.shutdown();
         try {
             thread.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
@@ -298,7 +312,12 @@ public final class ExportFeed implements EventHandler, AutoCloseable {
     }
 
     private void handOver() {
-        saveBooksAfter(Math.max(batchEvents, savedBooksLength / BOOK_BYTES_AN_EVENT));
+        saveBooksAfter(Math.max(thread == null ? BATCH_EVENTS : batchEvents, savedBooksLength / BOOK_BYTES_AN_EVENT));
+        if (thread == null) {
+            sink.write(batch);
+            begin(batch, batch.checkpoint());
+            return;
+        }
         awaitWritten();
         RowBatch full = batch;
         written = thread.submit(() -> sink.write(full));

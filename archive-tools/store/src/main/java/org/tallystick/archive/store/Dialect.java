@@ -50,7 +50,11 @@ public enum Dialect {
     }
 
     String type(Column column) {
-        String type = switch (column.kind()) {
+        return column.isOptional() ? valueType(column) : valueType(column) + " NOT NULL";
+    }
+
+    String valueType(Column column) {
+        return switch (column.kind()) {
             case NUMBER, TIME, PRICE, QUANTITY, AMOUNT -> "BIGINT";
             case ID -> "INTEGER";
             case DECIMAL -> "NUMERIC(19, " + FieldKind.DECIMALS + ")";
@@ -58,7 +62,6 @@ public enum Dialect {
             case FLAG -> "BOOLEAN";
             case WORD, TEXT -> "TEXT";
         };
-        return column.isOptional() ? type : type + " NOT NULL";
     }
 
     /**

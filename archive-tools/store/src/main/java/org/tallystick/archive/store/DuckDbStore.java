@@ -1,28 +1,27 @@
 package org.tallystick.archive.store;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
-import java.util.Properties;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import org.agrona.IoUtil;
 import org.duckdb.DuckDBConnection;
+import org.tallystick.archive.segment.Segment;
+import org.tallystick.archive.segment.SegmentWriter;
 import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.archive.table.TableRows;
-import org.tallystick.base.NativeLibraries;
 import org.tallystick.base.OwnerOnly;
 
 /**
@@ -30,27 +29,20 @@ import org.tallystick.base.OwnerOnly;
  * value of each block of a column, and rows are in the order of their events.
  */
 final class DuckDbStore extends RowStore {
-    /** Each checkpoint compresses the newest rows again, and visits all row groups. So the log may grow to a quarter of the memory. */
-    private static final int LEAST_LOG_MB = 16;
+    private static final int MEMORY_MB = 1000;
 
-    /** The file format that DuckDB 1.x writes by default. Those tools cannot open a file in the default format of 2.0. */
-    private static final String STORAGE_VERSION = "v0.10.2";
-
-    private static final int EXPORT_MB = 1000;
-
-    private static final Path MAPS = Path.of("/proc/self/maps");
+    /** Each checkpoint compresses the newest rows again, and visits all row groups. So the log may grow this far. */
+    private static final int LOG_MB = MEMORY_MB / 4;
 
     /** The name of the file within the connection. */
-    private static final String CATALOG = "store";
+    static final String CATALOG = "store";
 
-    private static final String MAIN = "main";
+    static final String MAIN = "main";
 
     /** A table of one row: how many rows the other tables had at which checkpoint. */
     private static final String ROW_COUNT = "export_row_count";
 
     private final Path file;
-    private final boolean isCache;
-    private final int memoryMb;
     private final String schema;
 
     /** The store that has the file open: this one, or that of all shards. */
@@ -63,7 +55,10 @@ final class DuckDbStore extends RowStore {
     private List<Integer> united = List.of();
 
     private DuckDBConnection connection;
-    private DuckDbRows batchRows;
+
+    /** Takes the rows of the present transaction: DuckDB reads Parquet much faster than it takes rows from Java. */
+    private SegmentWriter batchRows;
+
     private Object fileKey;
     private long rowCount;
     private ViewScales scales;
@@ -71,14 +66,8 @@ final class DuckDbStore extends RowStore {
     private boolean hasNewInstruments;
 
     DuckDbStore(Path file) {
-        this(file, false, EXPORT_MB);
-    }
-
-    DuckDbStore(Path file, boolean isCache, int memoryMb) {
         super("duckdb:" + file, Dialect.DUCKDB);
         this.file = file;
-        this.isCache = isCache;
-        this.memoryMb = memoryMb;
         schema = MAIN;
         whole = this;
     }
@@ -88,8 +77,6 @@ final class DuckDbStore extends RowStore {
         this.whole = whole;
         this.schema = schema;
         file = whole.file;
-        isCache = false;
-        memoryMb = whole.memoryMb;
     }
 
     @Override
@@ -100,11 +87,6 @@ final class DuckDbStore extends RowStore {
     @Override
     String schemaOf(int shard) {
         return "shard_" + shard;
-    }
-
-    @Override
-    boolean hasComments() {
-        return !isCache;
     }
 
     private boolean isShard() {
@@ -159,7 +141,7 @@ final class DuckDbStore extends RowStore {
         try {
             if (!Files.exists(file)) {
                 create(wanted);
-            } else if (Files.exists(logOf(file)) && !isWhole()) {
+            } else if (Files.exists(DuckDb.logOf(file)) && !isWhole()) {
                 dropForeignLog();
             }
             OwnerOnly.claimFile(file);
@@ -170,6 +152,9 @@ final class DuckDbStore extends RowStore {
         fileKey = keyOfFile();
         // A migration goes straight into the file, for the reason of create().
         run("SET checkpoint_threshold = '0KB'");
+        if (wanted.equals(ExportOptions.ALL)) {
+            ViewFile.turnIntoTables(this);
+        }
     }
 
     /** Creates the file under another name: DuckDB cannot always recover definitions of tables from its own log. */
@@ -177,7 +162,7 @@ final class DuckDbStore extends RowStore {
         Path unfinished = beside(file, ".unfinished");
         OwnerOnly.createDirectory(unfinished.getParent());
         // DuckDB would replay the log of a deleted file into the new one.
-        for (Path left : List.of(logOf(file), unfinished, logOf(unfinished))) {
+        for (Path left : List.of(DuckDb.logOf(file), unfinished, DuckDb.logOf(unfinished))) {
             Files.deleteIfExists(left);
         }
         IoUtil.delete(beside(file, ".tmp").toFile(), true);
@@ -215,7 +200,7 @@ final class DuckDbStore extends RowStore {
             connect(file, true);
             return hasShards ? areShardsWhole() : missingRows(readCheckpoint()) == null;
         } catch (SQLException e) {
-            if (String.valueOf(e.getMessage()).contains("WAL") && !StoreQueries.isOfEnvironment(e)) {
+            if (String.valueOf(e.getMessage()).contains("WAL") && !DuckDb.isOfEnvironment(e)) {
                 return false;
             }
             throw e;
@@ -237,7 +222,7 @@ final class DuckDbStore extends RowStore {
 
     /** DuckDB replays any log that has the file's name, also one that was written before the file was replaced. */
     private void dropForeignLog() throws SQLException, IOException {
-        Path log = logOf(file);
+        Path log = DuckDb.logOf(file);
         Path aside = Files.move(log, beside(log, ".aside"), StandardCopyOption.REPLACE_EXISTING);
         boolean isForeign = false;
         try {
@@ -251,11 +236,6 @@ final class DuckDbStore extends RowStore {
             Files.delete(aside);
             notice("removed " + log.getFileName() + ", which does not belong to this file");
         }
-    }
-
-    /** DuckDB's write-ahead log, whose ending stands before the first question mark of the name. */
-    private static Path logOf(Path database) {
-        return database.resolveSibling(database.getFileName().toString().replaceFirst("\\?|\\z", ".wal$0"));
     }
 
     private static Path beside(Path path, String ending) {
@@ -292,11 +272,8 @@ final class DuckDbStore extends RowStore {
     @Override
     void opened(ExportCheckpoint at) throws SQLException {
         createRowCount();
-        if (isCache) {
-            Retention.create(this);
-        }
         noteRowCount(at);
-        run("SET checkpoint_threshold = '" + Math.max(LEAST_LOG_MB, memoryMb / 4) + "MB'");
+        run("SET checkpoint_threshold = '" + LOG_MB + "MB'");
         areViewsDue = true;
         if (at.lastSeq() > 0) {
             makeViews();
@@ -305,17 +282,18 @@ final class DuckDbStore extends RowStore {
 
     /** Fits the types of the views to the present rows; in a transaction without rows, for the reason of {@link #create}. */
     private void makeViews() throws SQLException {
-        if (!areViewsDue || isCache) {
+        if (!areViewsDue) {
             return;
         }
         areViewsDue = false;
-        whole.fitViews();
+        whole.scales = whole.fitViews(whole.united, whole.scales);
     }
 
-    private void fitViews() throws SQLException {
-        List<String> schemas = hasShards ? united.stream().map(this::schemaOf).toList() : List.of(MAIN);
+    /** Makes the views of these shards, or of the only cluster, unless their scales are still right. Returns the scales. */
+    ViewScales fitViews(List<Integer> shards, ViewScales present) throws SQLException {
+        List<String> schemas = hasShards ? shards.stream().map(this::schemaOf).toList() : List.of(MAIN);
         ViewScales needed = ViewScales.read(connection, schemas);
-        if (!schemas.isEmpty() && !needed.equals(scales)) {
+        if (!schemas.isEmpty() && !needed.equals(present)) {
             run("BEGIN TRANSACTION");
             for (String each : schemas) {
                 run("USE " + CATALOG + "." + each);
@@ -324,13 +302,19 @@ final class DuckDbStore extends RowStore {
                 }
             }
             run("USE " + CATALOG + "." + MAIN);
-            for (String definition : hasShards ? UnionViews.of(this, united) : List.<String>of()) {
+            for (String definition : hasShards ? UnionViews.of(this, shards) : List.<String>of()) {
                 run(definition);
             }
             run("COMMIT");
             run("CHECKPOINT");
-            scales = needed;
         }
+        return schemas.isEmpty() ? present : needed;
+    }
+
+    /** A {@link ViewFile} grows while it is read. */
+    @Override
+    void readUpTo(ExportCheckpoint at) throws SQLException {
+        run("SET VARIABLE " + ViewFile.LAST_SEQ + " = " + at.lastSeq());
     }
 
     @Override
@@ -347,24 +331,12 @@ final class DuckDbStore extends RowStore {
     }
 
     /** Attaches the file to a database in memory, because the driver cuts its own address at a semicolon. */
-    private void connect(Path to, boolean isReadOnly) throws SQLException {
-        Properties properties = new Properties();
-        properties.setProperty("memory_limit", memoryMb + "MB");
-        properties.setProperty("threads", isCache ? "1" : "2");
-        properties.setProperty("temp_directory", beside(to, ".tmp").toString());
-        properties.setProperty("storage_compatibility_version", STORAGE_VERSION);
-        properties.setProperty("autoinstall_known_extensions", "false");
-        try {
-            connection = (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:", properties);
-        } catch (LinkageError e) {
-            // An IOException shows a cache that its file is not at fault.
-            throw new ExportException(NativeLibraries.problem("DuckDB", e), new IOException(e));
-        }
+    void connect(Path to, boolean isReadOnly) throws SQLException {
+        connection = DuckDb.start(MEMORY_MB, 2, beside(to, ".tmp"));
         use(connection);
-        removeLibraryFile();
-        batchRows = DuckDbRows.register(connection);
         try {
-            run("ATTACH " + literal(to) + " AS " + CATALOG + " (TYPE duckdb" + (isReadOnly ? ", READ_ONLY)" : ")"));
+            run("ATTACH " + DuckDb.literal(to) + " AS " + CATALOG + " (TYPE duckdb"
+                    + (isReadOnly ? ", READ_ONLY)" : ")"));
         } catch (SQLException e) {
             String message = String.valueOf(e.getMessage());
             if (message.contains("Could not set lock on file") || message.contains("file handle conflict")) {
@@ -375,28 +347,6 @@ final class DuckDbStore extends RowStore {
         }
         run("USE " + CATALOG);
         run("SET TimeZone = 'UTC'");
-    }
-
-    /** A path in SQL. It is absolute, because DuckDB gives a meaning to beginnings such as {@code ~} and {@code s3:}. */
-    static String literal(Path path) {
-        return "'" + path.toAbsolutePath().toString().replace("'", "''") + "'";
-    }
-
-    /** Removes the driver's unpacked library of about 70 MB, which a killed process would leave behind. */
-    private static void removeLibraryFile() {
-        if (!Files.isReadable(MAPS)) {
-            return;
-        }
-        try {
-            for (String map : Files.readAllLines(MAPS, StandardCharsets.ISO_8859_1)) {
-                if (map.contains("/") && map.contains("libduckdb_java") && !map.endsWith("(deleted)")) {
-                    Files.deleteIfExists(Path.of(map.substring(map.indexOf('/'))));
-                }
-            }
-        } catch (IOException e) {
-            // The driver removes it when the process ends in order.
-            return;
-        }
     }
 
     @Override
@@ -410,14 +360,11 @@ final class DuckDbStore extends RowStore {
 
     @Override
     void update(ExportCheckpoint checkpoint) throws SQLException {
+        if (batchRows != null) {
+            insertRows();
+        }
         super.update(checkpoint);
         noteRowCount(checkpoint);
-    }
-
-    /** Keeps the count of rows right, within the transaction that inserts or deletes some. */
-    void count(long change) throws SQLException {
-        rowCount += change;
-        run("UPDATE " + ROW_COUNT + " SET row_count = " + rowCount);
     }
 
     private void noteRowCount(ExportCheckpoint at) throws SQLException {
@@ -438,8 +385,32 @@ final class DuckDbStore extends RowStore {
     void append(TableRows rows) throws SQLException {
         rowCount += rows.count();
         hasNewInstruments |= rows.table() == ExportTable.INSTRUMENTS || rows.table() == ExportTable.ASSETS;
-        String table = CATALOG + "." + schema + "." + rows.table().tableName();
-        whole.batchRows.insert(connection, table, rows);
+        try {
+            if (batchRows == null) {
+                IoUtil.delete(scratch().toFile(), true);
+                batchRows = new SegmentWriter(OwnerOnly.createDirectory(scratch()));
+            }
+            batchRows.add(rows, SegmentWriter.RowFilter.ALL);
+        } catch (IOException | UncheckedIOException e) {
+            throw new SQLException(e.getMessage(), e);
+        }
+    }
+
+    private Path scratch() {
+        return beside(file, "." + schema + ".rows");
+    }
+
+    private void insertRows() throws SQLException {
+        try {
+            Segment segment = batchRows.finish(0, 0);
+            for (ExportTable table : segment.tables()) {
+                run("INSERT INTO " + CATALOG + "." + schema + "." + table.tableName() + " BY NAME FROM "
+                        + DuckDb.readParquet(List.of(segment.file(table))));
+            }
+            IoUtil.delete(segment.directory().toFile(), true);
+        } catch (IOException e) {
+            throw new SQLException(e.getMessage(), e);
+        }
     }
 
     /** While a second thread works, the driver spins. On a busy machine that costs more than the work itself. */
@@ -461,6 +432,10 @@ final class DuckDbStore extends RowStore {
                 finish();
             }
         } finally {
+            if (batchRows != null) {
+                batchRows.close();
+                IoUtil.delete(scratch().toFile(), true);
+            }
             super.close();
         }
     }

@@ -1,31 +1,21 @@
 package org.tallystick.archive.store;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.tallystick.archive.table.ExportException;
+import org.tallystick.archive.segment.Where;
+import org.tallystick.archive.table.ExportTable;
 
 /** The clock resets of an event stream. An event whose time a reset took back counts at the time of that reset, so that time never falls. */
 public final class ResetTimes {
     private final NavigableMap<Long, Long> bySeq = new TreeMap<>();
 
-    /** Those of a store, up to an event. */
-    static ResetTimes of(RowStore store, long lastSeq) {
+    /** Those of a history, up to an event. */
+    public static ResetTimes of(SegmentScans scans, long lastSeq) {
         ResetTimes resets = new ResetTimes();
-        try (Statement statement = store.connection().createStatement();
-                ResultSet rows = statement.executeQuery(
-                        "SELECT seq, engine_time_ns FROM controls WHERE kind = 'CLOCK_RESET' AND seq <= " + lastSeq
-                                + " ORDER BY seq")) {
-            while (rows.next()) {
-                resets.add(rows.getLong(1), rows.getLong(2));
-            }
-        } catch (SQLException e) {
-            throw new ExportException(store.name() + ": " + e.getMessage(), e);
-        }
+        scans.rows(ExportTable.CONTROLS, Where.kind("CLOCK_RESET").and(Where.between("seq", 1, lastSeq)))
+                .forEach(reset -> resets.add(reset.seq(), reset.timeNs()));
         return resets;
     }
 
@@ -42,7 +32,7 @@ public final class ResetTimes {
     }
 
     /** The same for a row. */
-    String sql() {
+    public String sql() {
         return bySeq.isEmpty()
                 ? "engine_time_ns"
                 : bySeq.entrySet().stream()

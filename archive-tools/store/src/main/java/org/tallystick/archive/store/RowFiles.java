@@ -40,7 +40,7 @@ public record RowFiles(RowStore store, FileFormat format) {
             // By the stored values, not by their text in the file.
             String sorted = "(" + select + ") stored ORDER BY stored." + order.replace(", ", ", stored.");
             long rows = statement.executeUpdate("COPY (SELECT " + columns(select, wide) + " FROM " + sorted + ") TO "
-                    + DuckDbStore.literal(OwnerOnly.claimFile(next.draft())) + " (USE_TMP_FILE false, " + format.options
+                    + DuckDb.literal(OwnerOnly.claimFile(next.draft())) + " (USE_TMP_FILE false, " + format.options
                     + ")");
             OwnerOnly.keepGroupAccess(file, next.draft());
             next.commit();

@@ -27,9 +27,6 @@ import org.tallystick.codecs.schema.Names;
 
 /** A database with the tables of an export and the place up to which they are filled, changed in one transaction. */
 public abstract class RowStore implements RowSink, AutoCloseable {
-    /** Megabytes of memory that a cache may use by default. */
-    public static final int CACHE_MB = 256;
-
     private static final String DUCKDB = "duckdb:";
     private static final int ANY_SHARD = -1;
 
@@ -64,11 +61,6 @@ public abstract class RowStore implements RowSink, AutoCloseable {
             return new DuckDbStore(Path.of(address.substring(DUCKDB.length())));
         }
         throw new ExportException("unknown kind of store: expected duckdb:FILE or postgres://USER@HOST:PORT/DATABASE");
-    }
-
-    /** The same with so many megabytes of memory. */
-    public static RowStore cache(Path file, int memoryMb) {
-        return new DuckDbStore(file, true, memoryMb);
     }
 
     /** The file of the store at an address, if that is DuckDB's. */
@@ -146,14 +138,9 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         if (existing(List.of(StoreTables.SHARDS)) == null) {
             throw new ExportException(name + " was not created by an export: it has no table " + StoreTables.SHARDS);
         }
-        List<Integer> shards = new ArrayList<>();
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT shard FROM " + StoreTables.SHARDS + " ORDER BY shard")) {
-            while (row.next()) {
-                shards.add(row.getInt(1));
-            }
-        }
-        return shards;
+        return texts("SELECT shard FROM " + StoreTables.SHARDS + " ORDER BY shard").stream()
+                .map(Integer::valueOf)
+                .toList();
     }
 
     private void checkKind() throws SQLException {
@@ -250,6 +237,18 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         }
     }
 
+    /** The first column of a query's rows. */
+    final List<String> texts(String sql) throws SQLException {
+        List<String> texts = new ArrayList<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(sql)) {
+            while (row.next()) {
+                texts.add(row.getString(1));
+            }
+        }
+        return texts;
+    }
+
     /** Older events have nothing for the new tables and columns, so adding those is all. */
     private void migrate() throws SQLException {
         notice("migrating its tables from version " + version + "; this waits for readers with open transactions");
@@ -290,9 +289,13 @@ public abstract class RowStore implements RowSink, AutoCloseable {
             connectForReading();
             found[0] = readCheckpoint();
             options = options.ofVersion(version);
+            readUpTo(found[0]);
         });
         return found[0];
     }
+
+    /** Hides the rows that come after a checkpoint, unless a lock or a transaction does. */
+    void readUpTo(ExportCheckpoint at) throws SQLException {}
 
     /** Tells an open store that it runs beside an exchange, where its CPU time matters more than its speed. */
     public void shareMachine() {
@@ -328,13 +331,8 @@ public abstract class RowStore implements RowSink, AutoCloseable {
         if (hasShards) {
             run("CREATE TABLE " + StoreTables.SHARDS + " (shard INTEGER NOT NULL)");
         } else {
-            StoreTables.create(connection, dialect, wanted, hasComments());
+            StoreTables.create(connection, dialect, wanted);
         }
-    }
-
-    /** Whether people query it. Comments take most of the time that creating the tables needs. */
-    boolean hasComments() {
-        return true;
     }
 
     private boolean hasTables() throws SQLException {
@@ -342,12 +340,10 @@ public abstract class RowStore implements RowSink, AutoCloseable {
     }
 
     final String existing(List<String> tables) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT table_name FROM information_schema.tables"
-                        + " WHERE table_schema = current_schema() AND table_name IN ('" + String.join("', '", tables)
-                        + "') LIMIT 1")) {
-            return row.next() ? row.getString(1) : null;
-        }
+        List<String> found = texts("SELECT table_name FROM information_schema.tables"
+                + " WHERE table_schema = current_schema() AND table_name IN ('" + String.join("', '", tables)
+                + "') LIMIT 1");
+        return found.isEmpty() ? null : found.get(0);
     }
 
     final ExportCheckpoint readCheckpoint() throws SQLException {

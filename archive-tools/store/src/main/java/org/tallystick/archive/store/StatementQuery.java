@@ -3,6 +3,7 @@ package org.tallystick.archive.store;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import org.tallystick.archive.segment.Where;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Numeric;
 import org.tallystick.archive.table.ExportTable;
@@ -19,18 +20,21 @@ public record StatementQuery(int participantId, int accountId, int assetId, int 
                       coalesce(to_account_id, from_account_id) AS account_id,
                       CASE WHEN to_ledger = 'CASH' THEN amount_units ELSE -amount_units END AS gain,
                       sum(CAST(kind <> 'SETTLEMENT' AS INTEGER)) OVER (ORDER BY seq ROWS UNBOUNDED PRECEDING) AS others
-                    FROM transfers WHERE %s AND seq > %s AND seq <= %s)
+                    FROM %s)
               GROUP BY others, settles, account_id, instrument_id, engine_time_ns // 86400000000000)
             WHERE %s""";
 
     /** So many transfers, of which {@code seq} is the last, and what they added to the cash. */
     public record Sum(long seq, long firstNs, long count, BigInteger amount) {}
 
-    String condition() {
-        String owner = accountId == 0 ? "participant_id = " + participantId : "account_id = " + accountId;
-        return "(from_" + owner + " OR to_" + owner + ") AND " + StoreQueries.is("asset_id", assetId) + " AND "
-                + StoreQueries.is("instrument_id", instrumentId)
-                + (withHolds ? "" : " AND kind NOT IN ('HOLD', 'RELEASE')");
+    Where condition() {
+        String owner = accountId == 0 ? "participant_id" : "account_id";
+        int id = accountId == 0 ? participantId : accountId;
+        return Where.equal("from_" + owner, id)
+                .or(Where.equal("to_" + owner, id))
+                .and(Where.id("asset_id", assetId))
+                .and(Where.id("instrument_id", instrumentId))
+                .and(withHolds ? "true" : "kind NOT IN ('HOLD', 'RELEASE')");
     }
 
     /**
@@ -43,22 +47,31 @@ public record StatementQuery(int participantId, int accountId, int assetId, int 
         List<Sum> found = new ArrayList<>();
         for (long i = 0; i <= last - first && found.size() < range.limit(); i++) {
             long start = (range.isForward() ? first + i : last - i) * BLOCK_EVENTS;
-            found.addAll(queries.select(
-                    SUMS.formatted(
-                            condition(),
-                            Math.max(afterSeq, start),
-                            Math.min(lastSeq, start + BLOCK_EVENTS),
-                            range.condition("last_ns") + range.orderedBy("seq")),
-                    row -> new Sum(row.getLong(1), row.getLong(3), row.getLong(4), (BigInteger) row.getObject(5))));
+            Where block = condition()
+                    .and(Where.between("seq", Math.max(afterSeq, start) + 1, Math.min(lastSeq, start + BLOCK_EVENTS)));
+            if (queries.scans().mayHave(ExportTable.TRANSFERS, block)) {
+                found.addAll(queries.scans()
+                        .select(
+                                SUMS.formatted(
+                                        queries.scans().from(ExportTable.TRANSFERS, block),
+                                        range.seqs().and(range.times("last_ns")).sql() + range.orderedBy("seq")),
+                                row -> new Sum(row.getLong(1), row.getLong(3), row.getLong(4), (BigInteger)
+                                        row.getObject(5))));
+            }
         }
         return found.subList(0, Math.min(found.size(), range.limit()));
     }
 
     /** The last transfer of each sum, in the direction of the range. */
     public static List<EventRow> lastOf(StoreQueries queries, List<Sum> sums, RowRange range) {
-        return queries.rows(
-                ExportTable.TRANSFERS,
-                StoreQueries.in("seq", sums.stream().map(Sum::seq).toList()) + range.orderedBy("seq"));
+        return queries
+                .scans()
+                .rows(
+                        ExportTable.TRANSFERS,
+                        Where.in("seq", sums.stream().map(Sum::seq).toList()))
+                .stream()
+                .sorted(range.order())
+                .toList();
     }
 
     /** The owner's holds and releases in the transactions of some transfers, the oldest first. */
@@ -67,10 +80,12 @@ public record StatementQuery(int participantId, int accountId, int assetId, int 
                 .map(row -> row.get(Numeric.LOG_POSITION))
                 .distinct()
                 .toList();
-        return queries.rows(
-                ExportTable.TRANSFERS,
-                new StatementQuery(participantId, accountId, assetId, 0, true).condition()
-                        + " AND kind IN ('HOLD', 'RELEASE') AND " + StoreQueries.in("log_position", positions)
-                        + " ORDER BY seq");
+        return queries.scans()
+                .rows(
+                        ExportTable.TRANSFERS,
+                        new StatementQuery(participantId, accountId, assetId, 0, true)
+                                .condition()
+                                .and(Where.kind("HOLD", "RELEASE"))
+                                .and(Where.in("log_position", positions)));
     }
 }

@@ -5,48 +5,26 @@ import static org.tallystick.archive.table.ExportTable.ORDERS;
 import static org.tallystick.archive.table.ExportTable.ORDER_EVENTS;
 import static org.tallystick.archive.table.ExportTable.REJECTIONS;
 import static org.tallystick.archive.table.ExportTable.TRADES;
-import static org.tallystick.archive.table.TableRows.ABSENT;
 
-import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tallystick.archive.table.Column;
+import org.tallystick.archive.segment.Where;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Numeric;
-import org.tallystick.archive.table.ExportException;
 import org.tallystick.archive.table.ExportTable;
-import org.tallystick.archive.table.RowBatch;
-import org.tallystick.archive.table.TableRows;
 import org.tallystick.codecs.internal.QueuePriority;
 import org.tallystick.codecs.types.RestateReason;
 
-/**
- * Bounded questions to an open DuckDB store, between its writes. Rows come in the direction of their range. An id of 0
- * means any.
- */
+/** Bounded queries of a history. Rows come in the direction of their range. An id of 0 means any. */
 public final class StoreQueries {
-    private static final Pattern OF_ENVIRONMENT = Pattern.compile("(?i)(could not|cannot|failed to) "
-            + "(write|open file|fsync|truncate|create directory|remove|rename|move|allocate|pin|offload)"
-            + "|fsync failed|out ?of ?memory|in use by another process");
-
-    private static final int TIMEOUT_S = 10;
-    private static final long FIRST_STEP_EVENTS = 1 << 18;
-    private static final int STEP_GROWTH = 8;
-    private static final String TIME = "engine_time_ns";
     private static final List<String> SIDES = List.of("buy_", "sell_");
     private static final String KEEP_PRIORITY = Stream.of(RestateReason.values())
             .filter(QueuePriority::isKeptBy)
@@ -70,56 +48,44 @@ public final class StoreQueries {
                             ExportTable.EXPIRIES))
             .collect(Collectors.toUnmodifiableSet());
 
-    private final RowStore store;
+    private final SegmentScans scans;
 
     /** An order's acceptance, its last event that is no trade, its last event, the event that gave it its place, its trades. */
     public record StoredOrder(
             EventRow entry, EventRow change, EventRow last, long placedSeq, BigInteger notional, long trades) {}
 
-    @FunctionalInterface
-    interface Reading<T> {
-        T of(ResultSet row) throws SQLException;
-    }
-
-    public StoreQueries(RowStore store) {
-        this.store = store;
-    }
-
-    /** Whether DuckDB lacked disk space, memory or access. That says nothing about the file's content. */
-    public static boolean isOfEnvironment(Exception failure) {
-        return OF_ENVIRONMENT.matcher(String.valueOf(failure.getMessage())).find();
-    }
-
-    /** Whether a query failed because of the file, and not because it took too much time, memory or disk space. */
-    public static boolean isDamage(ExportException failure) {
-        return !isOfEnvironment(failure)
-                && Stream.of("IO", "Data Corruption", "FATAL", "INTERNAL", "Serialization", "Catalog")
-                        .anyMatch(kind -> failure.getMessage().contains(kind + " Error"));
+    public StoreQueries(SegmentScans scans) {
+        this.scans = scans;
     }
 
     public List<EventRow> trades(int instrumentId, RowRange range) {
-        return rows(TRADES, is("instrument_id", instrumentId), range);
+        return scans.page(TRADES, instrument(instrumentId), range);
     }
 
     /** The delistings of a symbol, or with null of all. */
     public List<EventRow> delistings(String symbol, RowRange range) {
         return symbol == null
-                ? rows(ExportTable.DELISTINGS, "true", range)
-                : rows(ExportTable.DELISTINGS, "symbol = ?", range, symbol);
+                ? scans.page(ExportTable.DELISTINGS, Where.ANY, range)
+                : scans.page(ExportTable.DELISTINGS, Where.parameter("symbol"), range, symbol);
     }
 
     /** The definitions, terms of clearing, last amendments and delistings of instruments, the oldest first. */
     public List<EventRow> listingsOf(Collection<Long> instrumentIds, long lastSeq) {
-        String theirs = in("instrument_id", instrumentIds) + " AND seq <= " + lastSeq;
+        Where theirs = Where.in("instrument_id", instrumentIds).and(Where.between("seq", 1, lastSeq));
+        List<Long> amendments = scans.numbers(
+                "SELECT max(seq) FROM " + scans.from(ExportTable.AMENDMENTS, theirs) + " GROUP BY instrument_id");
         return merged(
                 RowRange.upTo(lastSeq, true, Integer.MAX_VALUE),
                 Stream.of(
-                        rows(ExportTable.INSTRUMENTS, theirs),
-                        rows(ExportTable.CLEARING_TERMS, theirs),
-                        rows(
-                                ExportTable.AMENDMENTS,
-                                "seq IN (SELECT max(seq) FROM amendments WHERE " + theirs + " GROUP BY instrument_id)"),
-                        rows(ExportTable.DELISTINGS, theirs)));
+                        scans.rows(ExportTable.INSTRUMENTS, theirs),
+                        scans.rows(ExportTable.CLEARING_TERMS, theirs),
+                        scans.rows(ExportTable.AMENDMENTS, Where.in("seq", amendments)),
+                        scans.rows(ExportTable.DELISTINGS, theirs)));
+    }
+
+    /** The restores from a backup, as rows of the controls. */
+    public List<EventRow> restores(RowRange range) {
+        return scans.page(ExportTable.CONTROLS, Where.kind("EXCHANGE_RESTORED"), range);
     }
 
     /** Trades in which a participant is on one side or both. */
@@ -129,14 +95,15 @@ public final class StoreQueries {
 
     /** The same for one of its accounts. */
     public List<EventRow> tradesOf(int participantId, int accountId, int instrumentId, long orderId, RowRange range) {
-        String own = either(side -> owner(side, participantId, accountId) + " AND " + is(side + "order_id", orderId));
-        return rows(TRADES, own + " AND " + is("instrument_id", instrumentId), range);
+        Where own = either(side -> owner(side, participantId, accountId).and(Where.id(side + "order_id", orderId)));
+        Map<ExportTable, Where> trades = Map.of(TRADES, own.and(instrument(instrumentId)));
+        return orderId == 0 ? scans.page(trades, range) : scans.few(trades, range);
     }
 
     /** The same for one account or all accounts of a participant, and for one instrument or any. */
     public List<EventRow> transfersOf(
             int participantId, int accountId, int assetId, int instrumentId, boolean withHolds, RowRange range) {
-        return inSteps(
+        return scans.page(
                 ExportTable.TRANSFERS,
                 new StatementQuery(participantId, accountId, assetId, instrumentId, withHolds).condition(),
                 range);
@@ -147,152 +114,123 @@ public final class StoreQueries {
      * a row of the position changes, which all versions of the rules have.
      */
     public List<EventRow> marginEvents(int participantId, int accountId, int instrumentId, RowRange range) {
-        String own = owner("", participantId, accountId) + " AND " + is("instrument_id", instrumentId);
+        Where own = owner("", participantId, accountId).and(instrument(instrumentId));
         return merged(
                 range,
                 Stream.concat(
-                        MARGIN_EVENTS.stream().map(table -> inSteps(table, own, range)),
-                        Stream.of(inSteps(ExportTable.POSITION_CHANGES, own + " AND kind = 'EXPIRY'", range))));
+                        MARGIN_EVENTS.stream().map(table -> scans.page(table, own, range)),
+                        Stream.of(scans.page(ExportTable.POSITION_CHANGES, own.and(Where.kind("EXPIRY")), range))));
     }
 
     /** A participant's liquidations and refunds in the transactions at these log positions, the oldest first. */
     public List<EventRow> liquidationsAndRefunds(int participantId, Collection<Long> logPositions) {
-        String theirs = in("log_position", logPositions) + " AND ";
+        Where theirs = Where.in("log_position", logPositions);
         return merged(
                 RowRange.upTo(Long.MAX_VALUE, true, Integer.MAX_VALUE),
                 Stream.of(
-                        rows(ExportTable.CLOSE_OUTS, theirs + owner("", participantId, 0)),
-                        rows(ExportTable.TRANSFERS, theirs + owner("to_", participantId, 0) + " AND kind = 'REFUND'")));
+                        scans.rows(ExportTable.CLOSE_OUTS, theirs.and(owner("", participantId, 0))),
+                        scans.rows(
+                                ExportTable.TRANSFERS,
+                                theirs.and(owner("to_", participantId, 0)).and(Where.kind("REFUND")))));
     }
 
     /** The marks of a derivative, or only those with funding. */
     public List<EventRow> marks(int instrumentId, boolean isOfFunding, RowRange range) {
-        return inSteps(
+        return scans.page(
                 ExportTable.MARKS,
-                is("instrument_id", instrumentId) + (isOfFunding ? " AND kind = 'FUNDING'" : ""),
+                instrument(instrumentId).and(isOfFunding ? Where.kind("FUNDING") : Where.ANY),
                 range);
     }
 
-    /** Searches from the range's near end, in growing steps, so that a page of many rows costs the same however long the history is. */
-    private List<EventRow> inSteps(ExportTable table, String condition, RowRange range) {
-        long stored = select("SELECT next_seq - 1 FROM " + StoreTables.CHECKPOINT, row -> row.getLong(1))
-                .get(0);
-        long after = range.afterSeq();
-        long last = Math.min(range.lastSeq(), stored);
-        List<EventRow> found = new ArrayList<>();
-        for (long step = FIRST_STEP_EVENTS; after < last && found.size() < range.limit(); step *= STEP_GROWTH) {
-            long edge = range.isForward() ? Math.min(last, after + step) : Math.max(after, last - step);
-            RowRange part = new RowRange(
-                    range.isForward() ? after : edge,
-                    range.isForward() ? edge : last,
-                    range.fromNs(),
-                    range.untilNs(),
-                    range.isForward(),
-                    range.limit() - found.size());
-            found.addAll(rows(table, condition, part));
-            if (range.isForward()) {
-                after = edge;
-            } else {
-                last = edge;
-            }
-        }
-        return found;
-    }
-
-    /** The same for one of its accounts. */
+    /** The events that ended the orders of a participant, or of one of its accounts. */
     public List<EventRow> ends(int participantId, int accountId, int instrumentId, RowRange range) {
-        String instrument = " AND " + is("instrument_id", instrumentId);
-        String own = owner("", participantId, accountId);
-        return merged(
-                range,
-                Stream.of(
-                        rows(
-                                TRADES,
-                                either(side -> owner(side, participantId, accountId) + " AND " + side
-                                                + "leaves_qty_units = 0")
-                                        + instrument,
-                                range),
-                        rows(ORDER_EVENTS, own + " AND kind IN ('CANCELLED', 'EXPIRED')" + instrument, range),
-                        rows(REJECTIONS, own + " AND kind = 'NEW_ORDER'" + instrument, range)));
+        Where own = owner("", participantId, accountId).and(instrument(instrumentId));
+        Where filled = either(side -> owner(side, participantId, accountId).and(side + "leaves_qty_units = 0"));
+        return scans.page(
+                Map.of(
+                        TRADES, filled.and(instrument(instrumentId)),
+                        ORDER_EVENTS, own.and(Where.kind("CANCELLED", "EXPIRED")),
+                        REJECTIONS, own.and(Where.kind("NEW_ORDER"))),
+                range);
     }
 
     /** The triggers of the alerts of a participant, or of one of its accounts. */
     public List<EventRow> triggeredAlerts(int participantId, int accountId, int instrumentId, RowRange range) {
-        String own = owner("", participantId, accountId) + " AND " + is("instrument_id", instrumentId);
-        return rows(ExportTable.ALERTS, own + " AND kind = 'TRIGGERED'", range);
+        Where own = owner("", participantId, accountId).and(instrument(instrumentId));
+        return scans.page(ExportTable.ALERTS, own.and(Where.kind("TRIGGERED")), range);
     }
 
     /** The first events of the transaction with an event, without those {@link #OF_ACCOUNTS}. */
     public List<EventRow> transaction(long seq, int limit) {
-        String position = ExportTable.OF_EVENTS.stream()
-                .map(table -> "SELECT log_position FROM " + table.tableName() + " WHERE seq = " + seq)
-                .collect(Collectors.joining(" UNION ALL "));
-        String its = in("log_position", select(position, row -> row.getLong(1)));
-        RowRange all = RowRange.upTo(Long.MAX_VALUE, true, limit);
-        return merged(
-                all,
+        Where event = Where.equal("seq", seq);
+        Where its = Where.in(
+                "log_position",
+                ExportTable.OF_EVENTS.stream()
+                        .sorted()
+                        .filter(table -> scans.mayHave(table, event))
+                        .flatMap(
+                                table -> scans.numbers("SELECT log_position FROM " + scans.from(table, event)).stream())
+                        .limit(1)
+                        .toList());
+        return scans.few(
                 ExportTable.OF_EVENTS.stream()
                         .filter(table -> !OF_ACCOUNTS.contains(table))
-                        .map(table -> rows(table, its, all)));
+                        .collect(Collectors.toMap(table -> table, table -> its)),
+                RowRange.upTo(Long.MAX_VALUE, true, limit));
     }
 
     /** The ids of the busted trades among those from one id to another, inclusive. */
     public List<Long> busted(long firstId, long lastId) {
-        return select(
-                "SELECT trade_id FROM trade_busts WHERE trade_id BETWEEN " + firstId + " AND " + lastId,
-                row -> row.getLong(1));
+        Where theirs = Where.between("trade_id", firstId, lastId);
+        return scans.mayHave(ExportTable.TRADE_BUSTS, theirs)
+                ? scans.numbers("SELECT trade_id FROM " + scans.from(ExportTable.TRADE_BUSTS, theirs))
+                : List.of();
     }
 
     /** The events of an order. */
     public List<EventRow> steps(long orderId, RowRange range) {
-        String its = "order_id = " + orderId;
-        return merged(
-                range,
-                Stream.of(
-                        rows(ORDERS, its, range),
-                        rows(ORDER_EVENTS, its, range),
-                        rows(TRADES, either(side -> side + its), range)));
+        Where its = Where.equal("order_id", orderId);
+        return scans.few(
+                Map.of(ORDERS, its, ORDER_EVENTS, its, TRADES, either(side -> Where.equal(side + "order_id", orderId))),
+                range);
     }
 
     /**
      * The last event that gave an order a text id, or refused a new order for anything but its id; null if there is none.
      */
     public EventRow naming(int participantId, int accountId, String name, long lastSeq) {
-        RowRange last = RowRange.upTo(lastSeq, false, 1);
-        String named = owner("", participantId, accountId) + " AND cl_ord_text = ?";
-        List<EventRow> found = merged(
-                last,
-                Stream.of(
-                        rows(ORDERS, named, last, name),
-                        rows(ORDER_EVENTS, named + " AND kind = 'REPLACED'", last, name),
-                        rows(
-                                REJECTIONS,
-                                named + " AND kind = 'NEW_ORDER' AND reason <> 'DUPLICATE_CL_ORD_ID'",
-                                last,
-                                name)));
+        Where named = owner("", participantId, accountId).and(Where.parameter("cl_ord_text"));
+        List<EventRow> found = scans.page(
+                Map.of(
+                        ORDERS, named,
+                        ORDER_EVENTS, named.and(Where.kind("REPLACED")),
+                        REJECTIONS, named.and(Where.kind("NEW_ORDER")).and("reason <> 'DUPLICATE_CL_ORD_ID'")),
+                RowRange.upTo(lastSeq, false, 1),
+                name);
         return found.isEmpty() ? null : found.get(0);
     }
 
     /** Orders as they stood after an event, by their ids. */
     public Map<Long, StoredOrder> orders(Collection<Long> ids, long lastSeq) {
         Map<Long, StoredOrder> orders = new HashMap<>();
-        List<EventRow> entries = rows(ORDERS, in("order_id", ids), RowRange.upTo(lastSeq, true, ids.size()));
+        List<EventRow> entries = scans.rows(ORDERS, Where.in("order_id", ids).and(Where.between("seq", 1, lastSeq)));
         if (entries.isEmpty()) {
             return orders;
         }
-        String since = " AND seq BETWEEN " + entries.get(0).seq() + " AND " + lastSeq;
+        Where since = Where.between("seq", entries.get(0).seq(), lastSeq);
         String trades = SIDES.stream()
-                .map(side ->
-                        " UNION ALL SELECT " + side + "order_id, seq, false, CAST(price_units AS HUGEINT) * qty_units"
-                                + " FROM trades WHERE " + in(side + "order_id", ids) + since)
+                .map(side -> " UNION ALL SELECT " + side
+                        + "order_id, seq, false, CAST(price_units AS HUGEINT) * qty_units FROM "
+                        + scans.from(TRADES, Where.in(side + "order_id", ids).and(since)))
                 .collect(Collectors.joining());
         record Sums(long orderId, long change, long last, long placed, BigInteger notional, long trades) {}
-        List<Sums> all = select(
+        List<Sums> all = scans.select(
                 "SELECT order_id, max(seq) FILTER (amount IS NULL), max(seq), max(seq) FILTER (placed),"
                         + " coalesce(sum(amount), 0), count(amount) FROM (SELECT order_id, seq,"
                         + " NOT priority_kept OR restate_reason NOT IN (" + KEEP_PRIORITY + ") AS placed,"
-                        + " CAST(NULL AS HUGEINT) AS amount"
-                        + " FROM order_events WHERE " + in("order_id", ids) + since + trades + ") GROUP BY order_id",
+                        + " CAST(NULL AS HUGEINT) AS amount FROM "
+                        + scans.from(ORDER_EVENTS, Where.in("order_id", ids).and(since)) + trades
+                        + ") GROUP BY order_id",
                 row -> new Sums(
                         row.getLong(1),
                         row.getLong(2),
@@ -300,15 +238,25 @@ public final class StoreQueries {
                         row.getLong(4),
                         (BigInteger) row.getObject(5),
                         row.getLong(6)));
-        List<Long> wanted = all.stream()
-                .flatMap(sums -> Stream.of(sums.change, sums.last))
-                .filter(seq -> seq > 0)
-                .toList();
         Map<Long, EventRow> bySeq = new HashMap<>();
-        for (ExportTable table : List.of(ORDER_EVENTS, TRADES)) {
-            rows(table, in("seq", wanted), RowRange.upTo(lastSeq, true, wanted.size()))
-                    .forEach(row -> bySeq.put(row.seq(), row));
-        }
+        scans.rows(
+                        ORDER_EVENTS,
+                        Where.in(
+                                "seq",
+                                all.stream()
+                                        .map(Sums::change)
+                                        .filter(seq -> seq > 0)
+                                        .toList()))
+                .forEach(row -> bySeq.put(row.seq(), row));
+        scans.rows(
+                        TRADES,
+                        Where.in(
+                                "seq",
+                                all.stream()
+                                        .map(Sums::last)
+                                        .filter(seq -> !bySeq.containsKey(seq))
+                                        .toList()))
+                .forEach(row -> bySeq.put(row.seq(), row));
         for (EventRow entry : entries) {
             orders.put(
                     entry.get(Numeric.ORDER_ID), new StoredOrder(entry, entry, entry, entry.seq(), BigInteger.ZERO, 0));
@@ -334,13 +282,17 @@ public final class StoreQueries {
 
     /** Candles that start within the times of the range, without busted trades. */
     public List<Candle> candles(int instrumentId, Timescale scale, RowRange range) {
-        String start = scale.startOf(ResetTimes.of(store, range.lastSeq()).sql());
-        return select(
+        String start = scale.startOf(ResetTimes.of(scans, range.lastSeq()).sql());
+        Where standing = Where.equal("instrument_id", instrumentId)
+                .and(range.seqs())
+                .and(Where.between("engine_time_ns", range.fromNs(), Long.MAX_VALUE))
+                .and(range.times(start))
+                .and("trade_id NOT IN (SELECT trade_id FROM "
+                        + scans.from(ExportTable.TRADE_BUSTS, Where.between("seq", 1, range.lastSeq())) + ")");
+        return scans.select(
                 "SELECT " + start + ", arg_min(price_units, seq), max(price_units), min(price_units),"
-                        + " arg_max(price_units, seq), sum(qty_units), count(*), max(seq) FROM trades WHERE instrument_id = "
-                        + instrumentId + " AND " + TIME + " >= " + range.fromNs() + " AND " + range.condition(start)
-                        + " AND trade_id NOT IN (SELECT trade_id FROM trade_busts WHERE seq <= " + range.lastSeq()
-                        + ") GROUP BY 1" + range.orderedBy("1"),
+                        + " arg_max(price_units, seq), sum(qty_units), count(*), max(seq) FROM "
+                        + scans.from(TRADES, standing) + " GROUP BY 1" + range.orderedBy("1"),
                 row -> new Candle(
                         row.getLong(1),
                         row.getLong(2),
@@ -355,92 +307,35 @@ public final class StoreQueries {
     /** Levels of the last sample of each interval that starts within the times of the range, the best ones first. */
     public List<EventRow> bookLevels(int instrumentId, Timescale scale, int depth, RowRange range) {
         String start = scale.startOf("(sample_time_ns - 1)");
-        String its = "instrument_id = " + instrumentId;
-        List<Long> samples = select(
-                "SELECT max(seq) FROM book_levels WHERE " + its + " AND level = 1 AND " + range.condition(start)
-                        + " GROUP BY " + start + range.orderedBy("1"),
-                row -> row.getLong(1));
-        return rows(BOOK_LEVELS, its + " AND level <= " + depth + " AND " + in("seq", samples) + " ORDER BY level");
-    }
-
-    private static String owner(String side, int participantId, int accountId) {
-        return side + "participant_id = " + participantId + " AND " + is(side + "account_id", accountId);
-    }
-
-    static String is(String column, long id) {
-        return id == 0 ? "true" : column + " = " + id;
-    }
-
-    /** The bounds let DuckDB pass over whole blocks. */
-    static String in(String column, Collection<Long> values) {
-        return values.isEmpty()
-                ? "false"
-                : column + " BETWEEN " + Collections.min(values) + " AND " + Collections.max(values) + " AND " + column
-                        + values.stream().map(String::valueOf).collect(Collectors.joining(",", " IN (", ")"));
-    }
-
-    private static String either(UnaryOperator<String> ofSide) {
-        return SIDES.stream().map(ofSide).collect(Collectors.joining(" OR ", "(", ")"));
-    }
-
-    private static List<EventRow> merged(RowRange range, Stream<List<EventRow>> parts) {
-        Comparator<EventRow> bySeq = Comparator.comparingLong(EventRow::seq);
-        return parts.flatMap(List::stream)
-                .sorted(range.isForward() ? bySeq : bySeq.reversed())
-                .limit(range.limit())
+        Where its = Where.equal("instrument_id", instrumentId);
+        List<Long> samples = scans.numbers("SELECT max(seq) FROM "
+                + scans.from(BOOK_LEVELS, its.and("level = 1").and(range.seqs()).and(range.times(start)))
+                + " GROUP BY " + start + range.orderedBy("1"));
+        return scans.rows(BOOK_LEVELS, its.and("level <= " + depth).and(Where.in("seq", samples))).stream()
+                .sorted(Comparator.comparingLong(row -> row.number("level")))
                 .toList();
     }
 
-    /** Finds the rows by few columns first: sorting whole rows of a large table takes many times as long. */
-    private List<EventRow> rows(ExportTable table, String condition, RowRange range, Object... values) {
-        List<Long> found = select(
-                "SELECT seq FROM " + table.tableName() + " WHERE " + condition + " AND " + range.condition(TIME)
-                        + range.orderedBy("seq"),
-                row -> row.getLong(1),
-                values);
-        return found.isEmpty() ? List.of() : merged(range, Stream.of(rows(table, in("seq", found))));
+    SegmentScans scans() {
+        return scans;
     }
 
-    List<EventRow> rows(ExportTable table, String condition) {
-        TableRows one = new RowBatch(Set.of(table)).rows(table);
-        String columns = table.columns().stream().map(Column::storeName).collect(Collectors.joining(", "));
-        return select("SELECT " + columns + " FROM " + table.tableName() + " WHERE " + condition, row -> {
-            one.begin();
-            int at = 0;
-            for (Column column : table.columns()) {
-                Object value = row.getObject(++at);
-                if (column.kind().isText()) {
-                    one.text((String) value);
-                } else if (value instanceof Boolean flag) {
-                    one.number(flag ? 1 : 0);
-                } else if (value instanceof BigDecimal decimal) {
-                    one.number(TableRows.units(decimal));
-                } else if (value instanceof Number number) {
-                    one.number(number.longValue());
-                } else {
-                    one.number(value == null ? ABSENT : column.words().indexOf(value));
-                }
-            }
-            one.end();
-            return new EventRow(one);
-        });
+    private static Where instrument(int instrumentId) {
+        return Where.id("instrument_id", instrumentId);
     }
 
-    <T> List<T> select(String sql, Reading<T> reading, Object... values) {
-        try (PreparedStatement statement = store.connection().prepareStatement(sql)) {
-            statement.setQueryTimeout(TIMEOUT_S);
-            for (int i = 0; i < values.length; i++) {
-                statement.setObject(i + 1, values[i]);
-            }
-            List<T> found = new ArrayList<>();
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    found.add(reading.of(rows));
-                }
-            }
-            return found;
-        } catch (SQLException e) {
-            throw new ExportException(store.name() + ": " + e.getMessage(), e);
-        }
+    private static Where owner(String side, int participantId, int accountId) {
+        return Where.equal(side + "participant_id", participantId).and(Where.id(side + "account_id", accountId));
+    }
+
+    private static Where either(Function<String, Where> ofSide) {
+        return ofSide.apply(SIDES.get(0)).or(ofSide.apply(SIDES.get(1)));
+    }
+
+    private static List<EventRow> merged(RowRange range, Stream<List<EventRow>> parts) {
+        return parts.flatMap(List::stream)
+                .sorted(range.order())
+                .limit(range.limit())
+                .toList();
     }
 }

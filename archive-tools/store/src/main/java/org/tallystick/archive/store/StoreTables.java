@@ -15,22 +15,30 @@ import org.tallystick.archive.table.ExportTable;
 final class StoreTables {
     static final String CHECKPOINT = "export_checkpoint";
 
+    static final List<String> CHECKPOINT_COLUMNS = List.of(
+            "cluster_id TEXT",
+            "next_seq BIGINT",
+            "event_position BIGINT",
+            "running_hash TEXT",
+            "log_position BIGINT",
+            "engine_time_ns BIGINT",
+            "schema_version INTEGER",
+            "options TEXT");
+
     /** The only table in the own schema of a store of shards. */
     static final String SHARDS = "export_shards";
 
     private StoreTables() {}
 
-    static void create(Connection connection, Dialect dialect, ExportOptions options, boolean hasComments)
-            throws SQLException {
+    static void create(Connection connection, Dialect dialect, ExportOptions options) throws SQLException {
         String zero = ExportCheckpoint.hex(0);
         try (Statement statement = connection.createStatement()) {
-            statement.execute("CREATE TABLE " + CHECKPOINT + " (cluster_id TEXT NOT NULL, next_seq BIGINT NOT NULL,"
-                    + " event_position BIGINT NOT NULL, running_hash TEXT NOT NULL, log_position BIGINT NOT NULL,"
-                    + " engine_time_ns BIGINT NOT NULL, schema_version INTEGER NOT NULL, options TEXT NOT NULL)");
+            statement.execute("CREATE TABLE " + CHECKPOINT + " (" + String.join(" NOT NULL, ", CHECKPOINT_COLUMNS)
+                    + " NOT NULL)");
             statement.execute("INSERT INTO " + CHECKPOINT + " VALUES ('" + zero + "', 1, 0, '" + zero + "', 0, 0, "
                     + ExportTable.VERSION + ", '" + options.asText() + "')");
             for (ExportTable table : ExportTable.values()) {
-                statement.execute(hasComments ? creation(dialect, table) : definition(dialect, table));
+                statement.execute(creation(dialect, table));
             }
         }
     }

@@ -64,7 +64,8 @@ final class UnionViews {
                 .replaceAll("\\b(" + macros + ")\\(", schema + ".$1(");
     }
 
-    private static List<String> relations(Dialect dialect) {
+    /** The names of all tables and views. */
+    static List<String> relations(Dialect dialect) {
         List<String> names = new ArrayList<>(List.of(StoreTables.CHECKPOINT));
         Arrays.stream(ExportTable.values()).map(ExportTable::tableName).forEach(names::add);
         dialect.views().stream().map(VIEW::matcher).filter(Matcher::find).forEach(view -> names.add(view.group(1)));

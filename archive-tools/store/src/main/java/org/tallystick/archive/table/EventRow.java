@@ -117,6 +117,19 @@ public final class EventRow {
         }
     }
 
+    /** Adds it to rows of its table. */
+    public void addTo(TableRows rows) {
+        rows.begin();
+        for (int column = 0; column < table.columns().size(); column++) {
+            if (rank(hasText, column) < 0) {
+                rows.number(numberAt(column));
+            } else {
+                rows.text(textAt(column));
+            }
+        }
+        rows.end();
+    }
+
     public ExportTable table() {
         return table;
     }

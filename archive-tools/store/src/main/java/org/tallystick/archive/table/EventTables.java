@@ -67,10 +67,21 @@ final class EventTables {
             Map.entry("forgotten_references", "ReferencesForgotten"),
             Map.entry("blocks", "Block(Ended|Disputed)|Node(Diverged|Agreed)"));
 
+    /** By template. Every table asks about every event, and matching the patterns each time would slow every start. */
+    private static final String[] TABLES = new String[WireSchema.events().templates()];
+
+    static {
+        WireSchema.events().messages().forEach(event -> TABLES[event.templateId()] = findTable(event));
+    }
+
     private EventTables() {}
 
     /** Name of the table that has the rows of an event; null for the messages that make frames. */
     static String tableOf(WireMessage event) {
+        return TABLES[event.templateId()];
+    }
+
+    private static String findTable(WireMessage event) {
         if (WireSchema.events().topicOf(event) == null) {
             return null;
         }

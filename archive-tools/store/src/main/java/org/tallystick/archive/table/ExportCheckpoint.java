@@ -24,7 +24,7 @@ public record ExportCheckpoint(long clusterId, Checkpoint place, long logPositio
     /** Refuses the stream of another cluster; 0 is an unknown one. */
     public void checkCluster(long ofStream) {
         if (clusterId != 0 && ofStream != 0 && clusterId != ofStream) {
-            throw new ExportException("the store was fed from cluster " + hex(clusterId)
+            throw ExportException.ofOtherCluster("the store was fed from cluster " + hex(clusterId)
                     + ", this is the stream of cluster " + hex(ofStream) + ": export into another store");
         }
     }

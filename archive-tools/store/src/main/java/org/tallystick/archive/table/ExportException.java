@@ -7,6 +7,8 @@ public final class ExportException extends RuntimeException {
     /** See {@link #isOfDivergedHistory}. */
     private boolean isDiverged;
 
+    private boolean isOfOtherCluster;
+
     public ExportException(String message) {
         super(message);
     }
@@ -25,5 +27,16 @@ public final class ExportException extends RuntimeException {
     /** Whether the store has events that the stream does not have. */
     public boolean isOfDivergedHistory() {
         return isDiverged;
+    }
+
+    static ExportException ofOtherCluster(String message) {
+        ExportException failure = new ExportException(message);
+        failure.isOfOtherCluster = true;
+        return failure;
+    }
+
+    /** Whether the store was fed from a diverged history, or from another cluster. */
+    public boolean isOfOtherStream() {
+        return isDiverged || isOfOtherCluster;
     }
 }

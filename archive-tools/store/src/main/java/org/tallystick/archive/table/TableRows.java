@@ -1,6 +1,7 @@
 package org.tallystick.archive.table;
 
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.tallystick.codecs.schema.FieldKind;
@@ -10,6 +11,7 @@ public final class TableRows {
     public static final long ABSENT = Long.MIN_VALUE;
 
     private static final int FIRST_CAPACITY = 256;
+    private static final int KEPT_CAPACITY = 2_048;
 
     private final ExportTable table;
     private final List<Column> columns;
@@ -26,6 +28,11 @@ public final class TableRows {
     private int count;
     private int committed;
     private int at;
+
+    /** Rows outside a batch. */
+    public TableRows(ExportTable table) {
+        this(table, new ArrayList<>());
+    }
 
     /** The table adds itself to {@code changedTables} with its first row after a commit. */
     TableRows(ExportTable table, List<TableRows> changedTables) {
@@ -54,12 +61,12 @@ public final class TableRows {
         return isFilled(row, column) && texts[column] != null ? texts[column][row] : null;
     }
 
-    private boolean isFilled(int row, int column) {
+    public boolean isFilled(int row, int column) {
         return (filled[row] >>> column & 1) != 0;
     }
 
     /** A bit for each column that is not NULL. */
-    long filled(int row) {
+    public long filled(int row) {
         return filled[row];
     }
 
@@ -85,21 +92,6 @@ public final class TableRows {
                 };
     }
 
-    /** Whether a column has more than one value; NULL counts as a value. */
-    public boolean varies(int column) {
-        for (int row = 1; row < count; row++) {
-            if (isFilled(row, column) != isFilled(0, column)) {
-                return true;
-            }
-        }
-        if (count < 2 || !isFilled(0, column)) {
-            return false;
-        }
-        return numbers[column] == null
-                ? !Arrays.equals(texts[column], 0, count - 1, texts[column], 1, count)
-                : !Arrays.equals(numbers[column], 0, count - 1, numbers[column], 1, count);
-    }
-
     /** The number that a value of {@link ColumnKind#DECIMAL} stands for. */
     public static BigDecimal decimal(long value) {
         return BigDecimal.valueOf(value, FieldKind.DECIMALS);
@@ -114,10 +106,10 @@ public final class TableRows {
 
     /** Whether the arrays were made for far more rows than they hold. */
     boolean isOversized() {
-        return capacity > Math.max(FIRST_CAPACITY, 8 * count);
+        return capacity > Math.max(KEPT_CAPACITY, 8 * count);
     }
 
-    void clear() {
+    public void clear() {
         count = 0;
         committed = 0;
     }
@@ -131,17 +123,59 @@ public final class TableRows {
         count = committed;
     }
 
+    private void grow(int rows) {
+        capacity = rows;
+        filled = Arrays.copyOf(filled, capacity);
+        for (int i = 0; i < columns.size(); i++) {
+            if (numbers[i] != null) {
+                numbers[i] = Arrays.copyOf(numbers[i], capacity);
+            } else if (texts[i] != null) {
+                texts[i] = Arrays.copyOf(texts[i], capacity);
+            }
+        }
+    }
+
+    /** Appends the rows from {@code first} up to, but without, {@code end}. */
+    public void addAll(TableRows from, int first, int end) {
+        int length = end - first;
+        if (count + length > capacity) {
+            grow(Integer.highestOneBit(count + length - 1) << 1);
+        }
+        long used = 0;
+        for (int row = first; row < end; row++) {
+            used |= from.filled[row];
+        }
+        System.arraycopy(from.filled, first, filled, count, length);
+        for (; used != 0; used &= used - 1) {
+            int i = Long.numberOfTrailingZeros(used);
+            if (from.numbers[i] == null) {
+                System.arraycopy(from.texts[i], first, texts(i), count, length);
+            } else {
+                System.arraycopy(from.numbers[i], first, numbers(i), count, length);
+            }
+        }
+        count += length;
+    }
+
+    /** The array behind a column of numbers. It holds leftovers where the column is NULL. */
+    public long[] numbers(int column) {
+        if (numbers[column] == null) {
+            numbers[column] = new long[capacity];
+        }
+        return numbers[column];
+    }
+
+    private String[] texts(int column) {
+        if (texts[column] == null) {
+            texts[column] = new String[capacity];
+            textColumns |= 1L << column;
+        }
+        return texts[column];
+    }
+
     public TableRows begin() {
         if (count == capacity) {
-            capacity *= 2;
-            filled = Arrays.copyOf(filled, capacity);
-            for (int i = 0; i < columns.size(); i++) {
-                if (numbers[i] != null) {
-                    numbers[i] = Arrays.copyOf(numbers[i], capacity);
-                } else if (texts[i] != null) {
-                    texts[i] = Arrays.copyOf(texts[i], capacity);
-                }
-            }
+            grow(2 * capacity);
         }
         if (!isChanged) {
             isChanged = true;
@@ -155,10 +189,7 @@ public final class TableRows {
     /** Sets the next column to a number, a word's number, or {@link #ABSENT}. */
     public TableRows number(long value) {
         if (value != ABSENT) {
-            if (numbers[at] == null) {
-                numbers[at] = new long[capacity];
-            }
-            numbers[at][count] = value;
+            numbers(at)[count] = value;
             filledInRow |= 1L << at;
         }
         at++;
@@ -168,11 +199,7 @@ public final class TableRows {
     /** Sets the next column to a text; null is NULL. */
     public TableRows text(String value) {
         if (value != null) {
-            if (texts[at] == null) {
-                texts[at] = new String[capacity];
-                textColumns |= 1L << at;
-            }
-            texts[at][count] = value;
+            texts(at)[count] = value;
             filledInRow |= 1L << at;
         }
         at++;

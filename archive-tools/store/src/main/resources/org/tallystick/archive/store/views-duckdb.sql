@@ -2,9 +2,9 @@
 CREATE OR REPLACE VIEW instrument_units AS
 SELECT instrument_id, symbol, price_decimals, qty_decimals,
     CASE WHEN price_decimals <= ${price_scale} THEN CAST('1e-' || price_decimals AS DECIMAL(19, 18))
-        ELSE error('the views were made for prices of fewer decimals: open the store with tally log export') END AS price_unit,
+        ELSE error('the views were made for prices of fewer decimals: connect again, or open the store with tally log export') END AS price_unit,
     CASE WHEN qty_decimals <= ${qty_scale} THEN CAST('1e-' || qty_decimals AS DECIMAL(19, 18))
-        ELSE error('the views were made for quantities of fewer decimals: open the store with tally log export') END AS qty_unit
+        ELSE error('the views were made for quantities of fewer decimals: connect again, or open the store with tally log export') END AS qty_unit
 FROM instrument_states
 
 -- A whole number divided by a power of ten, and rounded.
@@ -23,9 +23,9 @@ SELECT instrument_id, symbol,
 FROM (
     SELECT instrument_id, symbol,
         CASE WHEN price_decimals <= ${price_scale} THEN price_decimals
-            ELSE error('the views were made for prices of fewer decimals: open the store with tally log export') END AS price_decimals,
+            ELSE error('the views were made for prices of fewer decimals: connect again, or open the store with tally log export') END AS price_decimals,
         CASE WHEN qty_decimals <= ${qty_scale} THEN qty_decimals
-            ELSE error('the views were made for quantities of fewer decimals: open the store with tally log export') END AS qty_decimals
+            ELSE error('the views were made for quantities of fewer decimals: connect again, or open the store with tally log export') END AS qty_decimals
     FROM instrument_states
 ) i
 
@@ -33,7 +33,7 @@ FROM (
 CREATE OR REPLACE VIEW asset_units AS
 SELECT asset_id, symbol AS asset, decimals,
     CASE WHEN decimals <= ${amount_scale} THEN CAST('1e-' || decimals AS DECIMAL(38, ${amount_scale}))
-        ELSE error('the views were made for assets of fewer decimals: open the store with tally log export') END AS amount_unit
+        ELSE error('the views were made for assets of fewer decimals: connect again, or open the store with tally log export') END AS amount_unit
 FROM assets
 
 -- The units of a cleared instrument and of its quote asset.

@@ -90,7 +90,8 @@ public final class HistoryRoutes {
         market.askForDelisted(delisted::find);
         routes.get("/assets/delisted", RouteRole.PUBLIC, Scope.HISTORY, past.list(delisted::list, false))
                 .csv("assets");
-        routes.get("/restores", RouteRole.PUBLIC, Scope.ONE, past.list(call -> store.restores(market.seq()), false));
+        routes.get(
+                "/restores", RouteRole.PUBLIC, Scope.ONE, past.list(call -> Restores.list(store, market.seq()), false));
         market.askForOldBusts(past::isBusted);
         routes.get("/fills", RouteRole.VIEW, Scope.HISTORY, past.list(past::fills, false))
                 .csv("fills");

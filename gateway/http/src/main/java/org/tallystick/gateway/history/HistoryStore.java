@@ -1,23 +1,15 @@
 package org.tallystick.gateway.history;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -25,60 +17,36 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
-import org.agrona.IoUtil;
-import org.tallystick.archive.feed.ExportFeed;
+import org.tallystick.archive.history.HistoryFolder;
+import org.tallystick.archive.history.SegmentStore;
+import org.tallystick.archive.segment.DamagedSegmentException;
 import org.tallystick.archive.store.HistoryStart;
-import org.tallystick.archive.store.Retention;
-import org.tallystick.archive.store.RowStore;
+import org.tallystick.archive.store.SegmentScans;
 import org.tallystick.archive.store.StoreQueries;
+import org.tallystick.archive.store.ViewFile;
 import org.tallystick.archive.table.EventRow;
-import org.tallystick.archive.table.ExportCheckpoint;
 import org.tallystick.archive.table.ExportException;
-import org.tallystick.archive.table.ExportOptions;
-import org.tallystick.archive.table.ExportTable;
-import org.tallystick.archive.table.RowBatch;
-import org.tallystick.archive.table.RowSink;
 import org.tallystick.base.OwnerOnly;
-import org.tallystick.base.Pulse;
-import org.tallystick.client.ContradictingNodesException;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
-import org.tallystick.client.EventsPurgedException;
-import org.tallystick.client.market.MarketFeed;
-import org.tallystick.client.market.ReaderState;
-import org.tallystick.codecs.schema.Names;
-import org.tallystick.gateway.common.DiskSpace;
 import org.tallystick.gateway.common.Worker;
-import org.tallystick.gateway.common.WriteFailures;
 import org.tallystick.gateway.http.ApiException;
 
-/**
- * A gateway's own DuckDB file, fed by a reader and a thread of its own. Nothing of it is believed before the stream has
- * shown the same running hash at its end; if its content is wrong, it is rebuilt. A failed write never deletes it.
- */
+/** A gateway's access to its host's history: it admits queries, and lets them wait until a {@link HistoryFeeder} has their events. */
 public final class HistoryStore implements AutoCloseable {
     static final int BOOK_DEPTH = 10;
-
-    private static final ExportOptions OPTIONS =
-            new ExportOptions(ExportTable.OF_EVENTS, TimeUnit.MINUTES.toNanos(1), BOOK_DEPTH);
 
     private static final int MAX_QUERIES = 32;
     private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(20);
     /** A request with a deadline does not wait for a store that lacks more events than this. */
-    private static final long MAX_NEAR_EVENTS = 2L * ExportFeed.LIVE_BATCH_EVENTS;
-
-    private static final long FLUSH_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long MAX_NEAR_EVENTS = 200_000;
 
     private static final long FILL_WAIT_NS = TimeUnit.SECONDS.toNanos(2);
-    private static final long MAX_SURPLUS_NS = TimeUnit.HOURS.toNanos(1);
-    private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long IDLE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long MAX_DELAY_NS = TimeUnit.MINUTES.toNanos(5);
-    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final Supplier<Path> folder;
     private final Origin origin;
     private final Limits limits;
+    private final Export export;
     private final Consumer<String> log;
     private final Worker worker;
     private final Semaphore admitted = new Semaphore(MAX_QUERIES);
@@ -89,25 +57,14 @@ public final class HistoryStore implements AutoCloseable {
     private final ReentrantLock turn = new ReentrantLock(true);
 
     private final Condition grown = turn.newCondition();
-    private final List<FileChannel> overlapping = new ArrayList<>();
-    private Path file;
-    private FileChannel claim;
-    private StoreQueries queries;
-    private Restores restores;
-    private volatile LongSupplier liveSeq = () -> 0;
+    private HistoryFolder history;
+    private SegmentStore segments;
+    private String lastDamage;
+    private volatile HistoryFeeder feeder;
     private volatile long storedSeq = -1;
-    private volatile ExportException damage;
-
-    /** Why the last attempt to write failed; null after one that succeeded. Anybody may read it, so it has no path. */
-    private volatile String writeFailure;
-
-    private volatile boolean lacksEvents;
     private volatile boolean hasDied;
     private volatile HistoryStart start = HistoryStart.WHOLE;
     private volatile HistoryStart booksStart = HistoryStart.WHOLE;
-
-    /** Rows from before this engine time are deleted. */
-    private long deletedNs = Long.MIN_VALUE;
 
     /** Whether a thread may ask the store, and until which {@link System#nanoTime} it may wait. */
     record Patience(boolean mayAsk, long deadlineNs) {}
@@ -118,8 +75,11 @@ public final class HistoryStore implements AutoCloseable {
      * @param keep how long, in engine time; null for ever
      */
     public record Limits(Duration keep, int memoryMb) {
-        public static final Limits DEFAULT = new Limits(null, RowStore.CACHE_MB);
+        public static final Limits DEFAULT = new Limits(null, SegmentStore.MEMORY_MB);
     }
+
+    /** The DuckDB file that gets views of the history, and the shard whose schema they are in, or {@link ViewFile#NO_SHARD}. */
+    public record Export(Path file, int shard) {}
 
     /**
      * What a store is fed from.
@@ -131,6 +91,7 @@ public final class HistoryStore implements AutoCloseable {
      * @param listings  gives the rows that define the listed instruments, which such a store lacks
      * @param filled    completes when the market has its past, which the answers also depend on
      * @param filledSeq how far that past is read
+     * @param generation of the exchange, which names what a restore has made obsolete
      */
     public record Origin(
             BiFunction<Checkpoint, EventHandler, EventSource> events,
@@ -139,7 +100,8 @@ public final class HistoryStore implements AutoCloseable {
             Supplier<byte[]> savedFeed,
             Supplier<List<EventRow>> listings,
             CompletableFuture<Void> filled,
-            LongSupplier filledSeq) {
+            LongSupplier filledSeq,
+            LongSupplier generation) {
         /** For readers that always begin with the first event. */
         public static Origin fromFirstEvent(Function<EventHandler, EventSource> sources) {
             return new Origin(
@@ -149,65 +111,35 @@ public final class HistoryStore implements AutoCloseable {
                     null,
                     List::of,
                     CompletableFuture.completedFuture(null),
+                    () -> 0,
                     () -> 0);
         }
     }
 
-    /** The same from any origin, within limits. */
-    public HistoryStore(Path folder, Origin origin, Limits limits, Consumer<String> log) {
-        this(() -> folder, origin, limits, log);
-        begin();
-    }
-
-    /** A store that needs neither its folder nor a database until it is asked. */
-    public HistoryStore(Supplier<Path> folder, Origin origin, Limits limits, Consumer<String> log) {
+    /** A store that needs neither its folder nor a database until it is asked. The export may be null. */
+    public HistoryStore(Supplier<Path> folder, Origin origin, Limits limits, Export export, Consumer<String> log) {
         this.folder = folder;
         this.origin = origin;
         this.limits = limits;
+        this.export = export;
         this.log = log;
-        worker = new Worker("gateway-history", this::run, failure -> {
+        worker = new Worker("gateway-history", () -> feeder.run(), failure -> {
             hasDied = true;
             log.accept("there is no history: " + failure.getMessage());
         });
     }
 
     private synchronized void begin() {
-        if (claim == null) {
+        if (history == null) {
             Path path = folder.get();
             try {
-                claim(OwnerOnly.claimDirectory(path).toRealPath());
+                history = new HistoryFolder(OwnerOnly.claimDirectory(path).toRealPath());
+                feeder = new HistoryFeeder(new Turns(), history, origin, limits, export, log);
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot keep the history in " + path + ": " + e, e);
             }
             worker.start();
         }
-    }
-
-    private void claim(Path folder) throws IOException {
-        for (int number = 0; claim == null; number++) {
-            file = folder.resolve("history-" + number + ".duckdb");
-            FileChannel channel =
-                    FileChannel.open(beside(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            try {
-                claim = channel.tryLock() == null ? null : channel;
-            } catch (OverlappingFileLockException e) {
-                // Another gateway of this process has it, and closing the channel would free its lock.
-                overlapping.add(channel);
-                continue;
-            }
-            if (claim == null) {
-                channel.close();
-            }
-        }
-    }
-
-    private Path beside(String suffix) {
-        return file.resolveSibling(file.getFileName() + suffix);
-    }
-
-    /** Lets the store yield the CPU to a live market, whose last event the supplier returns. */
-    public void yieldTo(LongSupplier marketSeq) {
-        liveSeq = marketSeq;
     }
 
     /** Has the rows up to an event written as soon as they are read. */
@@ -219,13 +151,7 @@ public final class HistoryStore implements AutoCloseable {
 
     /** {@return why a store that has begun cannot grow, or null} */
     public String obstacle() {
-        String failed = writeFailure;
-        if (failed != null) {
-            return failed;
-        }
-        return lacksEvents
-                ? "the history cannot read the event stream, and the gateway's log says why"
-                : DiskSpace.of(file.getParent()).obstacle();
+        return feeder.obstacle();
     }
 
     /** {@return why it will never grow again, or null} */
@@ -266,11 +192,6 @@ public final class HistoryStore implements AutoCloseable {
         }
     }
 
-    /** The restores from a backup, once the store has an event. */
-    ObjectNode restores(long seq) {
-        return ask(seq, unused -> restores.list());
-    }
-
     /** Limits the wait of all questions that the work asks on this thread. An enclosing limit stays. */
     <T> T within(Patience limit, Supplier<T> work) {
         if (patience.get() != null) {
@@ -298,7 +219,7 @@ public final class HistoryStore implements AutoCloseable {
             long deadlineNs = limit == null ? System.nanoTime() + WAIT_NS : limit.deadlineNs;
             boolean isInTime = turn.tryLock(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS);
             while (isInTime && storedSeq < seq) {
-                String failed = hasDied ? stall() : writeFailure;
+                String failed = hasDied ? stall() : feeder.writeFailure();
                 if (failed != null) {
                     throw unavailable(failed);
                 }
@@ -307,10 +228,17 @@ public final class HistoryStore implements AutoCloseable {
             if (!isInTime) {
                 throw behind(seq);
             }
-            return question.apply(queries);
+            return question.apply(new StoreQueries(scans(seq)));
+        } catch (DamagedSegmentException e) {
+            if (!e.getMessage().equals(lastDamage)) {
+                lastDamage = e.getMessage();
+                log.accept("queries fail because " + e.getMessage() + ". Copy the file back. Or, if the nodes and the"
+                        + " backup have all events, stop the gateway and delete " + history.directory());
+            }
+            throw new ApiException(
+                    503, History.UNAVAILABLE, "the history's file " + e.withoutPath() + ". Try another gateway");
         } catch (ExportException e) {
             log.accept("a query failed: " + e.getMessage());
-            damage = StoreQueries.isDamage(e) ? e : damage;
             throw unavailable("the history could not answer; a shorter span of time may help");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -323,6 +251,25 @@ public final class HistoryStore implements AutoCloseable {
         }
     }
 
+    /** Cuts the rows that are still in memory into a file, if the query needs them. */
+    private SegmentScans scans(long seq) {
+        try {
+            SegmentScans scans = segments.scans(seq);
+            noteStart();
+            return scans;
+        } catch (RuntimeException e) {
+            storedSeq = -1;
+            feeder.fail(e);
+            worker.wake();
+            throw unavailable("the history is opened again, and the gateway's log says why");
+        }
+    }
+
+    private void noteStart() {
+        start = segments.manifest().start();
+        booksStart = segments.manifest().booksStart();
+    }
+
     private ApiException behind(long seq) {
         return unavailable("the history is busy, and has " + storedSeq() + " of " + seq + " events");
     }
@@ -331,253 +278,43 @@ public final class HistoryStore implements AutoCloseable {
         return new ApiException(503, History.UNAVAILABLE, why + ". Try again, here or at another gateway");
     }
 
-    private void run() {
-        boolean isPurged = false;
-        long delayNs = PARK_NS;
-        while (!worker.isClosed()) {
-            try (RowStore store = RowStore.cache(file, limits.memoryMb)) {
-                feed(store, isPurged);
-            } catch (CancellationException e) {
-                return;
-            } catch (RuntimeException e) {
-                isPurged = e instanceof EventsPurgedException && origin.savedFeed != null;
-                if (e instanceof ExportException failure && !isOfContent(failure)) {
-                    awaitDisk(failure);
-                    continue;
+    /** The feeder's side of the store. */
+    final class Turns {
+        boolean isClosed() {
+            return worker.isClosed();
+        }
+
+        long storedSeq() {
+            return storedSeq;
+        }
+
+        long wantedSeq() {
+            return wantedSeq.get();
+        }
+
+        /** Does work between two queries. Afterwards they may ask a store up to an event; nothing if the store is null. */
+        void publish(SegmentStore store, long seq, Runnable work) {
+            turn.lock();
+            boolean isDone = false;
+            try {
+                work.run();
+                segments = store;
+                if (store != null) {
+                    noteStart();
+                    storedSeq = Math.max(storedSeq, seq);
+                    isDone = true;
                 }
-                boolean isOfStore = isPurged || e instanceof ExportException;
-                log.accept("the history in " + file + (isOfStore ? " is rebuilt: " : " is opened again: ")
-                        + e.getMessage());
-                lacksEvents = !isOfStore;
-                if (isOfStore) {
-                    IoUtil.delete(beside(".wal").toFile(), true);
-                    IoUtil.delete(file.toFile(), true);
-                }
+            } finally {
+                storedSeq = isDone ? storedSeq : -1;
+                grown.signalAll();
+                turn.unlock();
             }
-            pause(delayNs);
-            delayNs = Math.min(MAX_DELAY_NS, 8 * delayNs);
-        }
-    }
-
-    /** Whether a failure shows that the file's content is wrong. It may be the only copy of purged events, so doubt keeps it. */
-    private boolean isOfContent(ExportException failure) {
-        if (StoreQueries.isOfEnvironment(failure) || failure.getCause() instanceof IOException) {
-            return false;
-        }
-        if (!WriteFailures.isOfStorage(failure)) {
-            return true;
-        }
-        return WriteFailures.reasonOf(failure, file.getParent()) == null
-                && (!failure.equals(damage) || StoreQueries.isDamage(failure));
-    }
-
-    private void awaitDisk(ExportException failure) {
-        String why = "the history cannot be written to its disk: "
-                + Objects.requireNonNullElse(
-                        WriteFailures.reasonOf(failure, file.getParent()), "the gateway's log says why");
-        if (!why.equals(writeFailure)) {
-            log.accept("the history in " + file + " is kept, and continues once it can be written: "
-                    + failure.getMessage());
-        }
-        publish(-1, () -> writeFailure = why);
-        do {
-            pause(RETRY_NS);
-        } while (!worker.isClosed() && DiskSpace.of(file.getParent()).obstacle() != null);
-    }
-
-    private void onSound() {
-        if (writeFailure != null) {
-            log.accept("the history is written again");
-        }
-        writeFailure = null;
-        lacksEvents = false;
-    }
-
-    private void pause(long delayNs) {
-        for (long untilNs = System.nanoTime() + delayNs; untilNs - System.nanoTime() > 0 && !worker.isClosed(); ) {
-            LockSupport.parkNanos(untilNs - System.nanoTime());
-        }
-    }
-
-    private void feed(RowStore store, boolean isPurged) {
-        ExportCheckpoint opened = store.open(OPTIONS);
-        Retention retention = new Retention(store);
-        if (!isPurged) {
-            requireLongest(retention, opened);
-        }
-        ExportCheckpoint from = isPurged ? beginAtOldest(store, retention) : opened;
-        retention.keepListings(origin.listings.get());
-        start = retention.start();
-        booksStart = retention.booksStart();
-        Names names = new Names();
-        deletedNs = Long.MIN_VALUE;
-        queries = new StoreQueries(store);
-        restores = new Restores(store);
-        damage = null;
-        HistoryPace pace = new HistoryPace(() -> liveSeq.getAsLong(), HistoryPace::machineLoad, System.nanoTime());
-        RowSink sink = batch -> publish(batch.checkpoint().lastSeq(), () -> {
-            pace.write(() -> store.write(batch));
-            batch.release();
-            deleteOld(retention, batch.checkpoint().engineTimeNs());
-            onSound();
-        });
-        try (ExportFeed feed = new ExportFeed(OPTIONS, names, from, sink, ExportFeed.LIVE_BATCH_EVENTS)
-                        .resume(origin.canSeek ? store.books() : null, log);
-                EventSource source = read(feed, names);
-                Pulse pulse = Pulse.open()) {
-            if (!verify(feed, source, from)) {
-                return;
-            }
-            follow(feed, source, pulse, pace);
-            feed.finish();
-        } catch (ContradictingNodesException e) {
-            throw new ExportException("it is of a diverged history: " + e.getMessage(), e);
-        } finally {
-            publish(-1, () -> {});
-        }
-    }
-
-    private void follow(ExportFeed feed, EventSource source, Pulse pulse, HistoryPace pace) {
-        long flushedNs = System.nanoTime();
-        long parkNs = PARK_NS;
-        while (!worker.isClosed()) {
-            if (damage != null) {
-                throw damage;
-            }
-            pulse.beat(false);
-            int work = source.poll().getAsInt();
-            boolean isWanted = wantedSeq.get() > storedSeq;
-            long missingEvents = wantedSeq.get() - feed.reached().lastSeq();
-            if (isWanted && missingEvents <= 0) {
-                // A busy stream has no idle moment.
-                feed.flush();
-            } else if (!isWanted || missingEvents > ExportFeed.LIVE_BATCH_EVENTS) {
-                // Only a query that is nearly served ends the pauses, so no client can prevent them.
-                pause(pace.pauseNs(System.nanoTime()));
-            }
-            if (work == 0) {
-                boolean isRecovering = writeFailure != null || lacksEvents;
-                if (isRecovering
-                        && feed.reached().lastSeq() == storedSeq
-                        && source.isIdleAtEnd().getAsBoolean()) {
-                    onSound();
-                }
-                if (isRecovering || System.nanoTime() - flushedNs > FLUSH_INTERVAL_NS) {
-                    feed.flush();
-                    flushedNs = System.nanoTime();
-                }
-                LockSupport.parkNanos(wantedSeq.get() > storedSeq ? PARK_NS / 10 : parkNs);
-            }
-            parkNs = work > 0 ? PARK_NS : Math.min(IDLE_PARK_NS, 2 * parkNs);
-        }
-    }
-
-    private EventSource read(ExportFeed feed, Names names) {
-        new PastSurvey(origin.events, worker::isClosed, names, feed.booksSeq())
-                .learnOwners(feed.begin().place());
-        return origin.events.apply(feed.begin().place(), feed);
-    }
-
-    /** A short store is given up only once all events of a longer one have been read, since the backup may be damaged. */
-    private void requireLongest(Retention retention, ExportCheckpoint end) {
-        HistoryStart kept = retention.start();
-        if (kept.afterSeq() > end.lastSeq()) {
-            throw new ExportException("its creation was interrupted");
-        }
-        boolean isShort = !kept.isWhole()
-                && (limits.keep == null || kept.afterNs() >= end.engineTimeNs() - limits.keep.toNanos());
-        if (isShort && origin.hasBackup) {
-            long presentSeq = ReaderState.seqOf(origin.savedFeed.get());
-            ExportCheckpoint first = new PastSurvey(origin.events, worker::isClosed, new Names(), presentSeq)
-                    .earliestBefore(kept.afterSeq(), log);
-            if (first != null) {
-                throw new ExportException("it begins with event " + (kept.afterSeq() + 1)
-                        + ", and can begin with event " + first.place().nextSeq());
-            }
-        }
-    }
-
-    private ExportCheckpoint beginAtOldest(RowStore store, Retention retention) {
-        byte[] saved = origin.savedFeed.get();
-        MarketFeed present = MarketFeed.restore(saved);
-        ExportCheckpoint oldest = new PastSurvey(origin.events, worker::isClosed, present.names(), present.seq())
-                .earliestBefore(present.seq(), log);
-        if (ExportCheckpoint.START.equals(oldest)) {
-            return oldest;
-        }
-        RowBatch first =
-                oldest == null ? ExportFeed.firstBatch(OPTIONS, saved) : ExportFeed.firstBatch(OPTIONS, saved, oldest);
-        retention.beginAt(new HistoryStart(
-                first.checkpoint().lastSeq(), first.checkpoint().engineTimeNs()));
-        retention.beginBooksAt(new HistoryStart(present.seq(), present.timeNs()));
-        store.write(first);
-        log.accept("the history begins with event " + first.nextSeq()
-                + "; a start with --backup DIR, a backup of the earlier events, completes it");
-        return first.checkpoint();
-    }
-
-    /** Rows may stay a tenth of their time longer, so that it need not search after every write. */
-    private void deleteOld(Retention retention, long nowNs) {
-        if (nowNs < start.afterNs()) {
-            // The history began while engine time was ahead.
-            retention.beginAt(new HistoryStart(start.afterSeq(), nowNs));
-            start = retention.start();
-        }
-        if (limits.keep == null) {
-            return;
-        }
-        // A leader's wrong clock must not make all rows old.
-        long beforeNs =
-                Math.min(nowNs, TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis())) - limits.keep.toNanos();
-        if (beforeNs - Math.min(MAX_SURPLUS_NS, limits.keep.toNanos() / 10) > deletedNs) {
-            deletedNs = retention.deleteBefore(beforeNs) ? deletedNs : beforeNs;
-            start = retention.start();
-        }
-    }
-
-    /**
-     * Reads up to the end of the store, where the feed compares cluster and running hash. A reader that begins there compares them
-     * itself, by its first frame or at the end of the stream. Returns false where the gateway stops first.
-     */
-    private boolean verify(ExportFeed feed, EventSource source, ExportCheckpoint end) {
-        boolean isCheckedByReader = end.lastSeq() > 0 && !feed.isRebuilding();
-        while (isCheckedByReader ? feed.reached().lastSeq() == end.lastSeq() : feed.isRebuilding()) {
-            if (worker.isClosed()) {
-                return false;
-            }
-            if (source.poll().getAsInt() > 0) {
-                end.checkCluster(feed.reached().clusterId());
-            } else if (!source.isIdleAtEnd().getAsBoolean()) {
-                LockSupport.parkNanos(PARK_NS / 10);
-            } else if (isCheckedByReader) {
-                break;
-            } else {
-                throw new ExportException("it has " + end.lastSeq() + " events, more than the stream");
-            }
-        }
-        publish(end.lastSeq(), () -> {});
-        return true;
-    }
-
-    private void publish(long seq, Runnable writing) {
-        turn.lock();
-        try {
-            writing.run();
-            storedSeq = seq < 0 ? seq : Math.max(storedSeq, seq);
-            grown.signalAll();
-        } catch (ExportException e) {
-            damage = e;
-            storedSeq = -1;
-            throw e;
-        } finally {
-            turn.unlock();
         }
     }
 
     @Override
     public void close() {
         worker.close();
-        CloseHelper.quietClose(claim);
-        CloseHelper.quietCloseAll(overlapping);
+        CloseHelper.quietClose(history);
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.archive.store.RowStore;
+import org.tallystick.archive.history.SegmentStore;
 import org.tallystick.archive.store.Timescale;
 import org.tallystick.codecs.EngineTime;
 import org.tallystick.codecs.entry.CommandHeaderEncoder;
@@ -106,11 +106,13 @@ final class ClockResetMarketTest {
                     server.market::savedFeed,
                     server.market.listings()::definitionRows,
                     CompletableFuture.completedFuture(null),
-                    server.market::seq);
+                    server.market::seq,
+                    () -> 0);
             server.withHistory(new HistoryStore(
-                    folder,
+                    () -> folder,
                     origin,
-                    new HistoryStore.Limits(Duration.ofDays(30_000), RowStore.CACHE_MB),
+                    new HistoryStore.Limits(Duration.ofDays(30_000), SegmentStore.MEMORY_MB),
+                    null,
                     server.log::add));
             assertEquals(
                     "1, 2",

@@ -25,7 +25,7 @@ import java.util.zip.CRC32;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.tallystick.archive.store.RowStore;
+import org.tallystick.archive.history.SegmentStore;
 import org.tallystick.archive.store.Timescale;
 import org.tallystick.client.EventsPurgedException;
 import org.tallystick.client.market.KeptOrders;
@@ -444,8 +444,10 @@ final class MarketFromStateTest {
                 market::savedFeed,
                 market.listings()::definitionRows,
                 CompletableFuture.completedFuture(null),
-                market::seq);
-        return new HistoryStore(folder, origin, new HistoryStore.Limits(keep, RowStore.CACHE_MB), log::add);
+                market::seq,
+                () -> 0);
+        return new HistoryStore(
+                () -> folder, origin, new HistoryStore.Limits(keep, SegmentStore.MEMORY_MB), null, log::add);
     }
 
     private static void assertRejectsShortCsv(StreamServer server, String keptFrom) {

@@ -226,22 +226,42 @@ class MarketHistoryTest {
     void shouldContinueItsOwnStoreAndRebuildAnyOther() throws Exception {
         EngineDay day = EngineDay.empty();
         day.trade(1, 10_00);
-        Path killed = Files.createDirectory(folder.resolve("killed"));
-        try (StreamServer server = new StreamServer(day).withHistory(folder)) {
-            assertEquals(1, server.get(DATA + "trades").get("trades").size());
-            for (String name : List.of("history-0.duckdb", "history-0.duckdb.wal")) {
-                Files.copy(folder.resolve(name), killed.resolve(name));
-            }
-        }
+        assertStarts(day, folder, "1", "[]");
         day.trade(2, 10_00);
-        assertStarts(day, killed, "1, 2", "[]");
+        assertStarts(day, folder, "1, 2", "[]");
 
         EngineDay other = EngineDay.empty();
         other.trade(3, 10_00);
-        assertStarts(other, killed, "3", "more than the stream");
-        assertStarts(day, killed, "1, 2", "a diverged history");
-        Files.writeString(killed.resolve("history-0.duckdb"), "no database");
-        assertStarts(other, killed, "3", "is rebuilt");
+        assertStarts(other, folder, "3", "more than the stream. The old one is kept as history_before_0]");
+        assertStarts(day, folder, "1, 2", "a diverged history");
+        Files.writeString(folder.resolve("history/manifest.json"), "no manifest");
+        assertStarts(other, folder, "3", "manifest.json is damaged. The old one is kept as history_before_0_3");
+    }
+
+    @Test
+    void shouldNameADamagedSegmentInTheAnswersThatNeedIt() throws Exception {
+        EngineDay day = EngineDay.empty();
+        day.trade(1, 10_00);
+        assertStarts(day, folder, "1", "[]");
+        Path trades;
+        try (Stream<Path> files = Files.walk(folder)) {
+            trades = files.filter(file -> file.endsWith("trades.parquet"))
+                    .findAny()
+                    .orElseThrow();
+        }
+        Path aside = Files.move(trades, folder.resolve("aside"));
+
+        try (StreamServer server = new StreamServer(day).withHistory(folder)) {
+            assertEquals(
+                    "the history's file " + trades.getParent().getFileName()
+                            + "/trades.parquet is missing. Try another gateway",
+                    server.get(DATA + "trades").path("message").asText());
+            assertTrue(server.log.toString().contains(trades + " is missing"), server.log::toString);
+            assertEquals("{\"restores\":[]}", server.get("/restores").toString());
+
+            Files.move(aside, trades);
+            assertEquals("1", fields(server.get(DATA + "trades").path("trades"), "qty"));
+        }
     }
 
     private static void assertStarts(EngineDay day, Path store, String trades, String logged) throws Exception {

@@ -71,7 +71,11 @@ final class StreamServer implements AutoCloseable, Entrance {
 
     StreamServer withHistory(Path folder) {
         return withHistory(new HistoryStore(
-                folder, HistoryStore.Origin.fromFirstEvent(day::source), HistoryStore.Limits.DEFAULT, log::add));
+                () -> folder,
+                HistoryStore.Origin.fromFirstEvent(day::source),
+                HistoryStore.Limits.DEFAULT,
+                null,
+                log::add));
     }
 
     StreamServer withHistory(HistoryStore own) {

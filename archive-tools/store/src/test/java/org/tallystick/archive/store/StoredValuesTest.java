@@ -2,6 +2,7 @@ package org.tallystick.archive.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -13,6 +14,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tallystick.archive.segment.Segment;
+import org.tallystick.archive.segment.SegmentWriter;
+import org.tallystick.archive.segment.SegmentWriter.RowFilter;
 import org.tallystick.archive.table.Column;
 import org.tallystick.archive.table.ColumnKind;
 import org.tallystick.archive.table.ExportOptions;
@@ -23,7 +27,7 @@ import org.tallystick.testing.Seeded;
 
 /** A batch passes its columns as literals or through a table function, and must store exactly its values. */
 @Tag("slow")
-final class DuckDbRowsTest {
+final class StoredValuesTest {
     private static final List<String> TEXTS = List.of("", "NULL", "it's \"?\"); --", "a\0b", "\uFFFD", "007", " x ");
     private static final long[] NUMBERS = {0, -1, 1, Long.MAX_VALUE, Long.MIN_VALUE + 1, 0xFFFF_FFFFL};
 
@@ -31,8 +35,10 @@ final class DuckDbRowsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2049})
-    void shouldStoreConstantAndVaryingColumnsOfEveryTable(int count, @TempDir Path folder) throws SQLException {
-        try (RowStore store = RowStore.cache(folder.resolve("store.duckdb"), RowStore.CACHE_MB)) {
+    void shouldKeepConstantAndVaryingColumnsOfEveryTableInAStoreAndInAMergedSegment(int count, @TempDir Path folder)
+            throws SQLException, IOException {
+        try (RowStore store = RowStore.at("duckdb:" + folder.resolve("store.duckdb"));
+                SegmentWriter writer = new SegmentWriter(folder)) {
             store.open(ExportOptions.ALL);
             RowBatch batch = new RowBatch(ExportOptions.ALL.tables());
             for (ExportTable table : ExportOptions.ALL.tables()) {
@@ -40,7 +46,13 @@ final class DuckDbRowsTest {
             }
             store.write(batch);
             for (ExportTable table : ExportOptions.ALL.tables()) {
-                assertStored(store, batch.rows(table));
+                assertStored(store, batch.rows(table), table.tableName());
+                writer.add(batch.rows(table), RowFilter.ALL);
+            }
+
+            Segment merged = writer.merge(List.of(writer.finish(0, count)), RowFilter.ALL, 0, count);
+            for (ExportTable table : ExportOptions.ALL.tables()) {
+                assertStored(store, batch.rows(table), DuckDb.readParquet(List.of(merged.verifiedFile(table))));
             }
         }
     }
@@ -71,12 +83,11 @@ final class DuckDbRowsTest {
         }
     }
 
-    private static void assertStored(RowStore store, TableRows rows) throws SQLException {
+    private static void assertStored(RowStore store, TableRows rows, String source) throws SQLException {
         List<Column> columns = rows.table().columns();
         String query = columns.stream()
                 .map(column -> "CAST(" + column.storeName() + " AS TEXT)")
-                .collect(Collectors.joining(
-                        ", ", "SELECT ", " FROM " + rows.table().tableName() + " ORDER BY rowid"));
+                .collect(Collectors.joining(", ", "SELECT ", " FROM " + source + " ORDER BY seq"));
         try (Statement statement = store.connection().createStatement();
                 ResultSet stored = statement.executeQuery(query + " LIMIT 200")) {
             int row = 0;
@@ -87,9 +98,7 @@ final class DuckDbRowsTest {
                 row++;
             }
         }
-        assertEquals(
-                rows.count(),
-                store.number("SELECT count(*) FROM " + rows.table().tableName()));
+        assertEquals(rows.count(), store.number("SELECT count(*) FROM " + source));
     }
 
     private static String expected(TableRows rows, int row, int column) {
