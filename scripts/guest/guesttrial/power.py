@@ -19,7 +19,7 @@ from .guest import Guest, step
 
 VENUE = f"{units.HOME}/venue"
 TALLY = f"{units.AS_OWNER}\ntally"
-SMALL = "fix=off binary=off export=off feeds=1"
+SMALL = "fix=off binary=off feeds=1"
 
 
 def run(guest: Guest) -> None:
@@ -34,6 +34,7 @@ def run(guest: Guest) -> None:
         step("boot", lambda: units.await_parts(guest, units.list_parts(guest)))
     step("find every acknowledged order", venue.require_no_loss)
     step("stop, and verify the records", venue.verify)
+    step("compare the history with the record", venue.check_history)
 
 
 def run_without_sync(guest: Guest) -> None:
@@ -123,6 +124,12 @@ class Venue:
         report = self._guest.run(f"{TALLY} log verify {folders} --seal venue/seal")
         (self._guest.folder / "verify.txt").write_text(report)
         return report.splitlines()[-1]
+
+    def check_history(self) -> str:
+        renamed = self._guest.run(f"find {VENUE}/gateway -maxdepth 1 -name 'history_before*'").strip()
+        require(not renamed, f"the history was rebuilt: {renamed}")
+        report = self._guest.run(f"{TALLY} log export check --dir venue/node-0 --to duckdb:venue/export.duckdb")
+        return report.splitlines()[0]
 
     def _acknowledged(self) -> int:
         return sum(len(load.acknowledged) for load in self._loads)

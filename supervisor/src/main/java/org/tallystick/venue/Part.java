@@ -43,6 +43,9 @@ public record Part(
     /** Begins the JVM flag that marks its process. */
     static final String FLAG = "-Dtally.venue=";
 
+    /** The option of an HTTP gateway that keeps the export's file. */
+    public static final String VIEWS = "--export";
+
     private static final long FIRST_HEAP_MB = 32;
     private static final long GATEWAY_FIRST_HEAP_MB = 192;
 
@@ -50,7 +53,7 @@ public record Part(
         return address == null ? null : address.getHostString() + ":" + address.getPort();
     }
 
-    /** Lets DuckDB unpack its library into the venue's directory, if the temporary directory is mounted noexec. */
+    /** Lets DuckDB and zstd unpack their libraries into the venue's directory, if the temporary directory is mounted noexec. */
     public List<String> nativeFlags(Path venueFolder) {
         Path usual = NativeLibraries.folder();
         return (kind == PartKind.HTTP || kind == PartKind.EXPORT)

@@ -30,7 +30,8 @@ public record PartFiles(Venue venue, Part part) {
     /** All directories that it writes. */
     public SortedSet<Path> written() throws IOException {
         List<Path> all = new ArrayList<>(own());
-        List<Path> files = new ArrayList<>(named(Part.MESSAGE_LOG).toList());
+        List<Path> files = new ArrayList<>(
+                Stream.of(Part.MESSAGE_LOG, Part.VIEWS).flatMap(this::named).toList());
         if (part.kind() == PartKind.EXPORT && venue.file.exportFile() != null) {
             files.add(venue.folder.resolve(venue.file.exportFile()));
         }

@@ -50,7 +50,7 @@ final class PartPlan {
         for (int i = 0; i < file.binary.size(); i++) {
             add(on, PartKind.BINARY, Part.ALL_SHARDS, i, file.binary.get(i), List.of("binary", "--cluster=" + folder));
         }
-        if (file.export != null) {
+        if (file.export != null && !hasViews(on)) {
             add(on, PartKind.EXPORT, Part.ALL_SHARDS, 0, null, exportCommand(on));
         }
         add(on, PartKind.RELAY, Part.ALL_SHARDS, 0, null, List.of("shards", "relay", "--cluster=" + folder));
@@ -121,6 +121,9 @@ final class PartPlan {
 
     private List<String> httpCommand(String on, InetSocketAddress address) {
         List<String> words = new ArrayList<>(List.of("gateway", "--wait", "--cluster=" + folder));
+        if (hasViews(on)) {
+            words.add(Part.VIEWS + "=" + folder.resolve(VenueFile.VIEWS));
+        }
         if (on == null) {
             return words;
         }
@@ -141,6 +144,16 @@ final class PartPlan {
                             .collect(Collectors.joining(",")));
         }
         return words;
+    }
+
+    /** Whether a host's export can be views of its gateways' history, which then has the same rows. */
+    private boolean hasViews(String on) {
+        return VenueFile.VIEWS.equals(file.exportFile())
+                && venue.runs(on, PartKind.EXPORT)
+                && venue.runs(on, PartKind.HTTP)
+                && file.conf.words(PartKind.EXPORT + ".options").isEmpty()
+                && !isGiven(PartKind.HTTP, "--keep-history")
+                && !isGiven(PartKind.HTTP, Part.VIEWS);
     }
 
     private List<String> exportCommand(String on) {

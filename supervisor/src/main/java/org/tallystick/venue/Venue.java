@@ -201,6 +201,19 @@ public final class Venue {
         return Files.exists(folder(shard).resolve(BEGUN)) || hasBackup(shard);
     }
 
+    /** Whether a name stands for the export, and this host needs no process for it. */
+    public boolean isViews(String name) {
+        return PartKind.EXPORT.toString().equals(name)
+                && runsHere(PartKind.EXPORT)
+                && parts(PartKind.EXPORT).isEmpty();
+    }
+
+    /** The export's key stays while it is views: hosts that are not upgraded yet use it, and a revoked key cannot return. */
+    boolean uses(PartKey key) {
+        return allParts.stream().anyMatch(part -> part.key() == key)
+                || key == PartKey.EXPORT && isSpread() && file.has(PartKind.EXPORT);
+    }
+
     /** Null unless this host exports to a file. */
     Path exportFile() {
         return runsHere(PartKind.EXPORT) && file.exportFile() != null
@@ -359,7 +372,7 @@ public final class Venue {
         BiPredicate<Part, String> isNamed = (part, name) ->
                 List.of("all", part.name(), part.kind().toString()).contains(name);
         for (String name : names) {
-            if (parts.stream().noneMatch(part -> isNamed.test(part, name))) {
+            if (parts.stream().noneMatch(part -> isNamed.test(part, name)) && !isViews(name)) {
                 throw new IllegalArgumentException("The venue has no part '" + name + "', only "
                         + parts.stream().map(Part::name).collect(Collectors.joining(", ")));
             }

@@ -22,6 +22,9 @@ import org.tallystick.node.local.LocalShards;
 
 /** What {@code venue.conf} says, with each value checked by itself. A part that it does not name is not run. */
 public final class VenueFile {
+    /** The export's default file, which an HTTP gateway can keep as views of its history. */
+    static final String VIEWS = "export.duckdb";
+
     public static final String NODES = "nodes";
     static final String SHARDS = "shards";
     public static final String PORTS = "ports";

@@ -50,7 +50,7 @@ final class VenueSetup {
         }
         Set<PartKey> renewed = EnumSet.noneOf(PartKey.class);
         for (PartKey key : PartKey.values()) {
-            if (venue.parts.stream().noneMatch(part -> part.key() == key)) {
+            if (!venue.uses(key)) {
                 revokeAllBut(key, List.of());
                 continue;
             }
@@ -73,7 +73,7 @@ final class VenueSetup {
         boolean doAllAgree =
                 notes.size() == venue.file.hosts.all().size() && notes.stream().allMatch(own::hasSameFile);
         for (PartKey key : PartKey.values()) {
-            boolean isUsed = venue.allParts.stream().anyMatch(part -> part.key() == key);
+            boolean isUsed = venue.uses(key);
             List<JsonNode> known = TallyCommands.where(keys, PUBLIC_KEY, own.publicKey(key));
             if (isUsed && !TallyCommands.where(known, STATE, "revoked").isEmpty()) {
                 throw new IllegalArgumentException(

@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
             "1:a part is still running, or the last backup failed",
             "2:usage error"
         },
-        footer = {"  tally venue down", "  tally venue down export"})
+        footer = {"  tally venue down", "  tally venue down fix"})
 final class VenueDownCommand extends VenueJob {
     private static final Duration TO_CATCH_UP = Duration.ofSeconds(15);
 
@@ -79,7 +79,14 @@ final class VenueDownCommand extends VenueJob {
                         && (isWhole
                                 || parts.stream().anyMatch(part -> part.name().equals(each.name()))))
                 .collect(Collectors.partitioningBy(each -> each.kind().writes()));
-        PartProcess.stop(byWriting.get(true), this::report);
+        if (names.stream().anyMatch(venue::isViews)) {
+            report("The export has no process. Its file can be queried while the venue runs.");
+        }
+        // An HTTP gateway's history records how the sessions of the others end.
+        Map<Boolean, List<PartProcess>> byHttp =
+                byWriting.get(true).stream().collect(Collectors.partitioningBy(each -> each.kind() == PartKind.HTTP));
+        PartProcess.stop(byHttp.get(false), this::report);
+        PartProcess.stop(byHttp.get(true), this::report);
         awaitReaders(venue, parts);
         PartProcess.stop(byWriting.get(false), this::report);
         // The backup then belongs to the new site.

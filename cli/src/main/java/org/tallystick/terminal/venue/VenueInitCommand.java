@@ -62,7 +62,7 @@ final class VenueInitCommand extends VenueJob {
             backup = backup # a directory, best on another disk
             retention = off # 30d or 200G: nodes purge older, backed-up data
             seal = on # signs the record
-            export = duckdb:export.duckdb # or postgres://USER@HOST/DATABASE
+            export = duckdb:export.duckdb # views of the history; or postgres://USER@HOST/DATABASE
             relay = on # moves money between shards, if there are several
             instruments = ABC # added once, with tick 0.01, lot 1, collar, bands and no money
 

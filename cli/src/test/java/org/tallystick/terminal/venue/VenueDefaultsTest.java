@@ -1,5 +1,6 @@
 package org.tallystick.terminal.venue;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +13,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,7 +53,7 @@ final class VenueDefaultsTest {
         dir = folder.toRealPath().resolve("venue");
         tally("venue init").done();
         moveTheUsualPorts();
-        tally("venue up").says("8 parts ready");
+        tally("venue up").says("7 parts ready");
         tally("instrument add XYZ").done();
         JsonNode customer = tally("venue customer ALICE --json").json();
         stranger = new WebClient(URI.create(customer.at("/http/0").asText()));
@@ -98,8 +104,8 @@ final class VenueDefaultsTest {
         for (String name : List.of("", "node-0", "keys", "feed", "gateway", "backup")) {
             assertEquals("rwx------", mode(name), name);
         }
-        Polling.await(() -> Files.exists(dir.resolve("export.duckdb.wal")));
-        for (String name : List.of("development.key", "seal/salt", "export.duckdb", "export.duckdb.wal")) {
+        Polling.await(() -> Files.exists(dir.resolve("export.duckdb")));
+        for (String name : List.of("development.key", "seal/salt", "export.duckdb")) {
             assertEquals("rw-------", mode(name), name);
         }
     }
@@ -120,6 +126,21 @@ final class VenueDefaultsTest {
                     .toList();
             assertFalse(addresses.isEmpty(), part.name());
             addresses.forEach(address -> assertTrue(address.contains("127.0.0.1"), part.name() + ": " + address));
+        }
+    }
+
+    @Test
+    void shouldLetAnAnalystQueryItWhileItRuns() throws SQLException {
+        tally("venue down export").says("can be queried while the venue runs");
+        Polling.await(() -> Files.exists(dir.resolve("export.duckdb")));
+        try (Connection analyst = DriverManager.getConnection("jdbc:duckdb:" + dir.resolve("export.duckdb"));
+                Statement statement = analyst.createStatement()) {
+            tally("participant add LATECOMER").done();
+            Polling.await(() -> assertDoesNotThrow(() -> {
+                try (ResultSet row = statement.executeQuery("FROM participants WHERE name = 'LATECOMER'")) {
+                    return row.next();
+                }
+            }));
         }
     }
 
@@ -146,6 +167,8 @@ final class VenueDefaultsTest {
         Path backup = dir.resolve("backup");
         Typed.alone("log verify --dir " + backup + " --public-key " + dir.resolve("seal/public-key"))
                 .says("(yours)", "checkpoints match, events 1 to", "verdict: clean");
+        Typed.alone("log export check --no-replay --dir " + backup + " --to duckdb:" + dir.resolve("export.duckdb"))
+                .says("clean");
 
         Path unmounted = Files.move(backup, dir.resolveSibling("unmounted"));
         tally("venue up").fails(1, "is missing", "Mount its disk");

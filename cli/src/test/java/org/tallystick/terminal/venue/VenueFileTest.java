@@ -249,7 +249,7 @@ final class VenueFileTest {
         venue("down").done();
         assertArrayEquals(new String[] {"venue.conf"}, dir.toFile().list());
         List<Part> parts = new Venue(dir, ConfFile.read(dir.resolve("venue.conf"))).parts;
-        assertEquals(20, parts.size());
+        assertEquals(19, parts.size());
         for (Part part : parts) {
             List<String> words = new ArrayList<>(part.arguments());
             assertDoesNotThrow(() -> Tally.COMMANDS.take(words).parseArgs(words.toArray(String[]::new)), part.name());

@@ -18,7 +18,7 @@ record Part(String name, String kind, ProcessHandle process, String address, Str
     private static final String BACKUP_CHECKED = "backup_checked_timestamp_seconds";
     private static final String HISTORY_BACKLOG = "gateway_history_lag_events";
 
-    /** The HTTP gateway's history keeps up to one batch for seconds, unless a query needs the batch. */
+    /** The HTTP gateway's history keeps up to one batch for seconds, unless a query needs the batch. That of 0.5.0 is the largest. */
     private static final int HISTORY_BATCH_EVENTS = 20_000;
 
     private static final Pattern PROGRESS = Pattern.compile("tallystick_(\\w*event_sequence|backup_last_event"
