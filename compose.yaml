@@ -10,7 +10,7 @@ x-process: &process
   shm_size: 512m
   # Stated for all, because runc before 1.3.2 gives a container without shares more weight than one with 2048.
   cpu_shares: 1024
-  # DuckDB unpacks its library here, and loads it.
+  # DuckDB and zstd unpack their libraries here, and load them.
   tmpfs: ["/tmp:exec,mode=1777"]
 
 # For a backup, a sealer or an export that you add: a tenth of the CPU weight of the services that trade.

@@ -90,7 +90,7 @@ gateway:
   extraArgs: []
   # With a LoadBalancer or NodePort, the policy Local keeps the users' addresses. Empty means Cluster.
   service: {type: ClusterIP, annotations: {}, externalTrafficPolicy: ""}
-  # Unless you set ephemeral-storage here, the history database requests 5Gi, and is limited to 100Gi.
+  # Unless you set ephemeral-storage here, the history requests 5Gi, and is limited to 100Gi.
   resources:
     requests: {cpu: 500m, memory: 2Gi}
     limits: {memory: 5Gi}

@@ -488,7 +488,7 @@ groups:
         expr: tallystick_gateway_history_lag_events > 100000
         for: 15m
         labels: {severity: warning}
-        annotations: {summary: "The HTTP gateway's history database is behind, so history queries fail. Check its disk."}
+        annotations: {summary: "The HTTP gateway's history is behind, so history queries fail. Check its disk."}
       - alert: TallystickGatewayCertificateExpires
         expr: tallystick_gateway_certificate_expiry_timestamp_seconds - time() < 14 * 86400
         for: 10m
