@@ -29,6 +29,7 @@ import org.tallystick.client.transport.GatewayAddress;
  * @param stallTimeout     time without any event after which another node is tried, where there are several
  * @param key              proves who the reader is; null for none
  * @param feeds            {@code host:port} of the exchange's feed processes, at which a {@code MarketFeed} gets a state or its participant's view
+ * @param prefersFollowers whether the reader moves from the leader to a follower, and away from a follower that lags
  */
 public record EventStreamConfig(
         String aeronFolder,
@@ -45,7 +46,8 @@ public record EventStreamConfig(
         IdleStrategy idle,
         Duration stallTimeout,
         ClientKey key,
-        List<String> feeds) {
+        List<String> feeds,
+        boolean prefersFollowers) {
     /** A running exchange ends a block every second, which is an event. */
     private static final Duration STALL_TIMEOUT = Duration.ofSeconds(3);
 
@@ -57,7 +59,7 @@ public record EventStreamConfig(
      * The whole stream of a cluster over UDP, answered on any free port of this machine.
      *
      * @param aeronFolder folder of the media driver that the reader uses
-     * @param archives    Aeron control channels of the nodes' archives, {@code aeron:udp?endpoint=host:port}; followers first
+     * @param archives    Aeron control channels of the nodes' archives, {@code aeron:udp?endpoint=host:port}
      * @return a configuration to be refined
      */
     public static EventStreamConfig of(String aeronFolder, List<String> archives) {
@@ -76,7 +78,8 @@ public record EventStreamConfig(
                 new BackoffIdleStrategy(100, 100, 1_000, 1_000_000),
                 STALL_TIMEOUT,
                 null,
-                List.of());
+                List.of(),
+                false);
     }
 
     /**
@@ -222,6 +225,16 @@ public record EventStreamConfig(
         return with(builder -> builder.feeds = List.copyOf(addresses));
     }
 
+    /**
+     * Changes whether the reader spares the leader. It still begins with the first node that answers.
+     *
+     * @param isPreferred whether it moves from the leader to a follower, and away from a follower that lags
+     * @return the changed configuration
+     */
+    public EventStreamConfig prefersFollowers(boolean isPreferred) {
+        return with(builder -> builder.prefersFollowers = isPreferred);
+    }
+
     /** {@return whether it leads to binary gateways, which serve a participant's view but not the event stream} */
     public boolean isThroughGateway() {
         return !archives.isEmpty() && GatewayAddress.isOne(archives.get(0));
@@ -295,6 +308,7 @@ public record EventStreamConfig(
         private Duration stallTimeout = stallTimeout();
         private ClientKey key = key();
         private List<String> feeds = feeds();
+        private boolean prefersFollowers = prefersFollowers();
 
         EventStreamConfig build() {
             return new EventStreamConfig(
@@ -312,7 +326,8 @@ public record EventStreamConfig(
                     idle,
                     stallTimeout,
                     key,
-                    feeds);
+                    feeds,
+                    prefersFollowers);
         }
     }
 }

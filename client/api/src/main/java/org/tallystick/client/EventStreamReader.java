@@ -11,12 +11,12 @@ import java.util.LongSummaryStatistics;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.NoOpLock;
 import org.tallystick.base.JvmFlags;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.access.OutdatedSiteException;
 import org.tallystick.client.access.Takeovers;
+import org.tallystick.client.transport.ArchiveLogon;
 import org.tallystick.client.transport.ArchiveReplay;
 import org.tallystick.client.transport.ArchiveSite;
 import org.tallystick.client.transport.ClientCredentials;
@@ -61,16 +61,17 @@ public final class EventStreamReader implements AutoCloseable {
     private final long[] oldestSeqs;
 
     private final ShortStreams shortStreams;
+    private final NodeScout scout;
     /** Null once the configuration names the address for answers. */
     private OwnAddress ownAddress;
 
     private EventStreamConfig config;
-    private ArchiveSite site = new ArchiveSite(new Takeovers());
+    private Takeovers seen = new Takeovers();
+    private ArchiveSite site = new ArchiveSite(seen);
     private State state = State.WAITING;
     private int node;
-    private AeronArchive.AsyncConnect connect;
+    private ArchiveLogon logon;
     private AeronArchive archive;
-    private ClientCredentials credentials;
     private long clusterId;
     private RecordedStream recording;
     private EventSearch search;
@@ -85,6 +86,9 @@ public final class EventStreamReader implements AutoCloseable {
     private RuntimeException failure;
     private RuntimeException lastFailure;
     private long replays;
+
+    /** Whether the reader was caught up when it chose to move to this node. To its users, the move is no interruption. */
+    private boolean hasMovedCaughtUp;
 
     /**
      * A reader that has not asked for anything yet.
@@ -117,6 +121,7 @@ public final class EventStreamReader implements AutoCloseable {
         this.client = new DriverClient(config.aeronFolder(), "tallystick-events", config.idle());
         this.oldestSeqs = new long[config.archives().size()];
         this.shortStreams = new ShortStreams(config.archives().size());
+        this.scout = new NodeScout(client, config.archives().size());
         this.attemptNs = System.nanoTime();
     }
 
@@ -127,6 +132,7 @@ public final class EventStreamReader implements AutoCloseable {
      * @return this
      */
     public EventStreamReader takeovers(Takeovers seen) {
+        this.seen = seen;
         site = new ArchiveSite(seen);
         return this;
     }
@@ -207,27 +213,25 @@ public final class EventStreamReader implements AutoCloseable {
     }
 
     private int pollConnect(long nowNs) {
-        int step = connect.step();
+        int step = logon.step();
         try {
-            archive = connect.poll();
+            archive = logon.poll();
         } catch (AccessRefusedException e) {
             checkCluster();
             throw e;
         }
         if (archive == null) {
-            client.wakeDriver();
-            return connect.step() == step ? 0 : 1;
+            return logon.step() == step ? 0 : 1;
         }
         refusals = 0;
-        clusterId = clusterId == 0 ? credentials.clusterId() : clusterId;
-        connect = null;
+        clusterId = clusterId == 0 ? logon.clusterId() : clusterId;
         begin(nowNs);
         return 1;
     }
 
     /** A new cluster at the same address refuses the key, so its events cannot be compared. Its challenge names it. */
     private void checkCluster() {
-        long named = credentials.clusterId();
+        long named = logon.clusterId();
         if (clusterId != 0 && named != 0 && named != clusterId) {
             throw new ContradictingNodesException(String.format(
                     "%s is of cluster %016x, and the events were of cluster %016x",
@@ -249,19 +253,7 @@ public final class EventStreamReader implements AutoCloseable {
             config = config.responsesTo(answers);
             ownAddress = null;
         }
-        credentials = ClientCredentials.ofReader(config.key());
-        connect = AeronArchive.asyncConnect(new AeronArchive.Context()
-                .aeron(client.aeron())
-                .ownsAeronClient(false)
-                .lock(NoOpLock.INSTANCE)
-                .errorHandler(client::onError)
-                .controlRequestChannel(config.archives().get(node))
-                .controlRequestStreamId(config.requestStreamId())
-                .credentialsSupplier(credentials)
-                .controlResponseChannel(config.responseChannel())
-                .controlResponseStreamId(config.responseStreamId())
-                .messageTimeoutNs(config.timeout().toNanos())
-                .idleStrategy(config.idle()));
+        logon = new ArchiveLogon(client, config, node);
         state = State.CONNECTING;
         return 1;
     }
@@ -269,7 +261,7 @@ public final class EventStreamReader implements AutoCloseable {
     /** Begins to read where the chain is to go on, or to search for it. */
     private void begin(long nowNs) {
         recording = RecordedStream.find(archive, chain.position());
-        site.ask(archive, credentials.clusterId(), nowNs);
+        site.ask(archive, logon.clusterId(), nowNs);
         if (recording == null) {
             lose(nowNs, "the archive holds no event stream");
             return;
@@ -388,6 +380,7 @@ public final class EventStreamReader implements AutoCloseable {
         replays++;
         lastFrameNs = nowNs;
         state = State.READING;
+        scout.watch(node, logon, config, seen, nowNs);
         chain.onReplay(config.archives().get(node));
         listener.onNode(config.archives().get(node), chain.position());
     }
@@ -395,13 +388,17 @@ public final class EventStreamReader implements AutoCloseable {
     private int read(long nowNs) {
         if (nowNs - housekeepingDeadlineNs >= 0) {
             housekeepingDeadlineNs = nowNs + HOUSEKEEPING_NS;
-            String error = archive.pollForErrorResponse();
-            if (error != null) {
-                throw new AeronException(error);
+            CandidateNode better = scout.poll(chain.position(), nowNs);
+            if (better != null) {
+                moveTo(better);
+                return 1;
             }
             if (site.isDue(nowNs)) {
-                site.ask(archive, credentials.clusterId(), nowNs);
+                site.ask(archive, logon.clusterId(), nowNs);
             }
+        }
+        if (scout.isPausing()) {
+            return 0;
         }
         int fragments = replay.poll(onFragment, FRAGMENT_LIMIT, nowNs);
         if (chain.isMisplaced()) {
@@ -420,6 +417,17 @@ public final class EventStreamReader implements AutoCloseable {
             lose(nowNs, "no event for " + config.stallTimeout());
         }
         return fragments;
+    }
+
+    /** Continues as after the loss of a node, so the same checks apply. */
+    private void moveTo(CandidateNode better) {
+        boolean wasCaughtUp = isCaughtUp();
+        replay.stop();
+        leaveNode();
+        hasMovedCaughtUp = wasCaughtUp;
+        node = better.node;
+        logon = better.logon;
+        state = State.CONNECTING;
     }
 
     private int readRest() {
@@ -467,9 +475,10 @@ public final class EventStreamReader implements AutoCloseable {
         if (search != null) {
             search.close();
         }
-        CloseHelper.quietCloseAll(probe, replay, connect, archive);
+        CloseHelper.quietCloseAll(scout, probe, replay, logon);
+        hasMovedCaughtUp = false;
         probe = null;
-        connect = null;
+        logon = null;
         archive = null;
         search = null;
         replay = null;
@@ -503,10 +512,9 @@ public final class EventStreamReader implements AutoCloseable {
     /** {@return whether it reads from a node, and has read all that the node had recorded when the reader came} */
     public boolean isCaughtUp() {
         return failure == null
-                && state == State.READING
-                && chain.isChecked()
                 && !chain.isInFrame()
-                && chain.position() >= recording.endPosition();
+                && (hasMovedCaughtUp
+                        || state == State.READING && chain.isChecked() && chain.position() >= recording.endPosition());
     }
 
     /** {@return the archive position behind the last frame read} */
@@ -524,7 +532,7 @@ public final class EventStreamReader implements AutoCloseable {
         return chain.checkpoint();
     }
 
-    /** {@return how many replays were begun to read from; more than one where some broke} */
+    /** {@return how many replays were begun to read from; more than one where some broke, or the reader moved} */
     public long replays() {
         return replays;
     }

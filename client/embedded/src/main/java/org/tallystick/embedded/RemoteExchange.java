@@ -39,6 +39,7 @@ import org.tallystick.node.local.NodeStatus;
  */
 public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     private static final int EGRESS_STREAM_ID = 102;
+    private static final int NO_MEMBER = -1;
 
     /** Lets a sleeping driver send the closes of its connections, which would else have to time out. */
     private static final long LINGER_NS = 20_000_000;
@@ -49,7 +50,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
     private final List<String> feeds;
     private final BooleanSupplier hasHistory;
 
-    /** The member that readers try first. */
+    /** The member on this host, if the others are elsewhere; else {@link #NO_MEMBER}. Readers use it even while it leads. */
     private final int nearest;
 
     private final ClientKey key;
@@ -233,12 +234,13 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         if (gateways != null) {
             return gateways.eventStreamConfig();
         }
-        List<String> archives = rotated(members, nearest).stream()
+        List<String> archives = rotated(members, Math.max(0, nearest)).stream()
                 .map(member -> "aeron:udp?endpoint=" + member.archive())
                 .toList();
         EventStreamConfig config = EventStreamConfig.of(aeronFolder, archives)
                 .responsesTo(responses)
                 .feeds(feeds)
+                .prefersFollowers(nearest == NO_MEMBER)
                 .key(key);
         return hasQuietDriver() ? config.idle(idleStrategy()) : config;
     }
@@ -303,7 +305,7 @@ public final class RemoteExchange implements ExchangeEndpoint, AutoCloseable {
         private final List<Member> members;
         private List<String> feeds;
         private BooleanSupplier hasHistory = () -> true;
-        private int nearest;
+        private int nearest = NO_MEMBER;
         private Path keyFile;
         private ClientKey key;
         private Duration timeout = Duration.ofSeconds(10);

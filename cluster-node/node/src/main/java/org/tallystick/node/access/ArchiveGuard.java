@@ -23,6 +23,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.codecs.keys.StatedRole;
 import org.tallystick.codecs.keys.StatedSite;
 import org.tallystick.node.internal.AgentThreads;
 import org.tallystick.node.internal.ArchiveInternals;
@@ -115,7 +116,7 @@ public final class ArchiveGuard implements FragmentHandler {
                         && hasRoom(BoundedReplayRequestDecoder.replayStreamIdEncodingOffset(), image);
             case StopReplayRequestDecoder.TEMPLATE_ID -> isSender(image) && mayStop(image);
             case PurgeSegmentsRequestDecoder.TEMPLATE_ID -> isSender(image) && limitPurge();
-            case FindLastMatchingRecordingRequestDecoder.TEMPLATE_ID -> isSender(image) && !answerAboutSite();
+            case FindLastMatchingRecordingRequestDecoder.TEMPLATE_ID -> isSender(image) && !answerAboutNode();
             default -> isSender(image);
         };
     }
@@ -164,14 +165,18 @@ public final class ArchiveGuard implements FragmentHandler {
     }
 
     /** Returns false for a real search, which is left to Aeron. */
-    private boolean answerAboutSite() {
+    private boolean answerAboutNode() {
         FindLastMatchingRecordingRequestDecoder search = new FindLastMatchingRecordingRequestDecoder()
                 .wrap(request, BODY, header.blockLength(), header.version());
-        boolean isAboutSite = search.streamId() == StatedSite.STREAM_ID && aeron.principalOf(sessionId()) != null;
-        if (isAboutSite) {
-            aeron.sendOk(sessionId(), search.correlationId(), gate.fence().answer(search.sessionId()));
+        boolean isAboutSite = search.streamId() == StatedSite.STREAM_ID;
+        if (!isAboutSite && search.streamId() != StatedRole.STREAM_ID || aeron.principalOf(sessionId()) == null) {
+            return false;
         }
-        return isAboutSite;
+        long answer = isAboutSite
+                ? gate.fence().answer(search.sessionId())
+                : gate.role().stated(System.currentTimeMillis()).word();
+        aeron.sendOk(sessionId(), search.correlationId(), answer);
+        return true;
     }
 
     private boolean mayStop(Image image) {

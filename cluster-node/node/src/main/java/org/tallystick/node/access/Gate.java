@@ -49,6 +49,7 @@ public final class Gate {
     private final MessageRates rates;
     private final ThrottleLink throttle = new ThrottleLink();
     private final Fence fence = new Fence(this);
+    private final OwnRole role = new OwnRole();
     private volatile Genesis genesis = Genesis.NOT_YET;
     private volatile Map<Long, byte[]> nodePrincipals = Map.of();
     private volatile long quietUntilMs;
@@ -82,6 +83,10 @@ public final class Gate {
 
     public Fence fence() {
         return fence;
+    }
+
+    public OwnRole role() {
+        return role;
     }
 
     /** Where the service tells the throttle who sends. */

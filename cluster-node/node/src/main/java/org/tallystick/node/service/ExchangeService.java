@@ -196,6 +196,7 @@ public final class ExchangeService implements ClusteredService {
             watch.onSnapshotCopy(snapshots.prepare());
             watchMemory();
             gate.fence().onTimer(engine);
+            gate.role().onTimer(cluster.role() == Cluster.Role.LEADER, timestamp, System.currentTimeMillis());
             watch.onSite(engine, gate.fence());
             afterTimer.accept(engine);
             int connections = cluster.clientSessions().size();

@@ -1,5 +1,7 @@
 package org.tallystick.gateway.feed;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -120,9 +122,26 @@ final class ServedMarket implements AutoCloseable {
 
     /** Begins to follow the exchange. */
     void connect() {
-        feed.connect(config.exchange().eventStreamConfig().feeds(List.of()));
+        EventStreamConfig events = config.exchange().eventStreamConfig();
+        feed.connect(events.archives(ownNodeFirst(events, config.address())).feeds(List.of()));
         polledNs.set(System.nanoTime());
         readers.serve(this);
+    }
+
+    /**
+     * Orders the nodes so that the first two feed processes read different followers, whichever node leads. The failure of
+     * one node then stalls only one of them. Feed processes and nodes are listed in the same order.
+     */
+    static List<String> ownNodeFirst(EventStreamConfig events, String address) {
+        List<String> archives = new ArrayList<>(events.archives());
+        int own = events.feeds().indexOf(address);
+        if (events.prefersFollowers() && own >= 0 && events.feeds().size() == archives.size()) {
+            Collections.rotate(archives, -own);
+            if (own == 0) {
+                Collections.reverse(archives.subList(1, archives.size()));
+            }
+        }
+        return archives;
     }
 
     /** Takes the events that the backup has after its snapshot, and saves the result. */
