@@ -202,6 +202,7 @@ public final class BackupJob {
                 isHopeless = false;
                 Outcome outcome = judge(node, result, problems);
                 if (outcome == Outcome.ADDED || outcome == Outcome.MORE) {
+                    sources.onCopied(source);
                     return new Round(outcome, problems);
                 }
                 best = best == null ? outcome : best;

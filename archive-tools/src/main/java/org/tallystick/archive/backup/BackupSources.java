@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import org.agrona.CloseHelper;
 import org.tallystick.archive.source.ArchiveAddress;
@@ -14,11 +15,16 @@ import org.tallystick.archive.source.NodeArchive;
 import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeLostException;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.codecs.keys.StatedRole;
 import org.tallystick.node.storage.StorageException;
 
 /** The nodes of one cluster from which a backup may read, by their folders or their archives' addresses. */
 public final class BackupSources implements AutoCloseable {
+    /** A follower that is down costs a timeout, so the leader is not left more often than this. */
+    private static final long LEADER_REST_NS = TimeUnit.MINUTES.toNanos(5);
+
     private final List<Source> sources = new ArrayList<>();
+    private long leaveLeaderNs = System.nanoTime();
 
     public BackupSources(List<Path> folders, List<ArchiveAddress> archives) {
         folders.forEach(folder -> sources.add(new Source(folder, null)));
@@ -103,6 +109,21 @@ public final class BackupSources implements AutoCloseable {
     void putLast(Source source) {
         sources.remove(source);
         sources.add(source);
+    }
+
+    /**
+     * A node has continued the backup. It stays first unless it leads or lags. The connections to the others are closed,
+     * because each has threads that wake a hundred times a second.
+     */
+    void onCopied(Source source) {
+        sources.stream().filter(other -> !other.equals(source)).forEach(Source::disconnect);
+        StatedRole role = source.archive == null || sources.size() == 1 ? null : source.archive.role();
+        if (role != null && role.isLeader() && System.nanoTime() - leaveLeaderNs >= 0) {
+            leaveLeaderNs = System.nanoTime() + LEADER_REST_NS;
+            putLast(source);
+        } else if (role != null && !role.isLeader() && role.isLate()) {
+            putLast(source);
+        }
     }
 
     @Override

@@ -22,6 +22,7 @@ import org.tallystick.base.BackgroundIdle;
 import org.tallystick.base.Daemons;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.transport.ClientCredentials;
+import org.tallystick.codecs.keys.StatedRole;
 import org.tallystick.codecs.snapshot.SnapshotFooterDecoder;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Member;
@@ -260,6 +261,16 @@ public final class NodeArchive implements NodeSource {
             return archive.getMaxRecordedPosition(recording.id());
         } catch (AeronException e) {
             throw lost(e);
+        }
+    }
+
+    /** Null if the node does not state it, or does not answer. */
+    public StatedRole role() {
+        try {
+            long word = archive.findLastMatchingRecording(0, "role", StatedRole.STREAM_ID, 0);
+            return word < 0 ? null : StatedRole.ofWord(word);
+        } catch (AeronException e) {
+            return null;
         }
     }
 
