@@ -16,6 +16,7 @@ import org.tallystick.archive.source.NodeFolder;
 import org.tallystick.archive.source.NodeLostException;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.codecs.keys.StatedRole;
+import org.tallystick.node.RunningFile;
 import org.tallystick.node.storage.StorageException;
 
 /** The nodes of one cluster from which a backup may read, by their folders or their archives' addresses. */
@@ -31,6 +32,18 @@ public final class BackupSources implements AutoCloseable {
         archives.forEach(archive -> sources.add(new Source(null, archive)));
     }
 
+    /**
+     * The archives of a cluster whose nodes are all on this machine, and their folders in the same order. A node that runs
+     * is read from its files, which costs it nothing and the backup much less than a replay.
+     */
+    public static BackupSources ofOwnMachine(List<ArchiveAddress> archives, List<Path> folders) {
+        BackupSources all = new BackupSources(List.of(), List.of());
+        for (int id = 0; id < archives.size(); id++) {
+            all.sources.add(new Source(folders.get(id), archives.get(id)));
+        }
+        return all;
+    }
+
     /** One node, which stays connected between incremental backups. */
     static final class Source {
         private final Path folder;
@@ -44,7 +57,7 @@ public final class BackupSources implements AutoCloseable {
 
         /** The node as it is now. */
         NodeSource look() {
-            if (folder != null) {
+            if (isReadFromFolder()) {
                 return NodeFolder.open(folder);
             }
             if (archive != null) {
@@ -60,6 +73,14 @@ public final class BackupSources implements AutoCloseable {
             return archive;
         }
 
+        private boolean isReadFromFolder() {
+            return address == null
+                    || folder != null
+                            && RunningFile.read(folder)
+                                    .map(RunningFile::isAlive)
+                                    .orElse(false);
+        }
+
         void disconnect() {
             CloseHelper.quietClose(archive);
             archive = null;
@@ -68,8 +89,8 @@ public final class BackupSources implements AutoCloseable {
         /** How far a folder is known to go; nothing is known of an archive before it is asked. */
         private long reach() {
             try {
-                if (folder == null) {
-                    return Long.MAX_VALUE;
+                if (!isReadFromFolder()) {
+                    return folder == null ? Long.MAX_VALUE : -1;
                 }
                 NodeFolder node = NodeFolder.open(folder);
                 return node.isLive() && node.mark() != null ? node.mark().logPosition() : node.committed();
@@ -117,7 +138,7 @@ public final class BackupSources implements AutoCloseable {
      */
     void onCopied(Source source) {
         sources.stream().filter(other -> !other.equals(source)).forEach(Source::disconnect);
-        StatedRole role = source.archive == null || sources.size() == 1 ? null : source.archive.role();
+        StatedRole role = source.folder != null || sources.size() == 1 ? null : source.archive.role();
         if (role != null && role.isLeader() && System.nanoTime() - leaveLeaderNs >= 0) {
             leaveLeaderNs = System.nanoTime() + LEADER_REST_NS;
             putLast(source);

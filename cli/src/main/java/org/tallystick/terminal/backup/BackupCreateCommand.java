@@ -393,10 +393,12 @@ final class BackupCreateCommand extends TallyCommand {
             new NamedMembers(named.members(), named.number(), key).check();
         }
         retention.open(named, keyFile);
-        return new BackupSources(
-                folders,
-                addresses.stream()
-                        .map(address -> new ArchiveAddress(address.host(), address.port(), key))
-                        .toList());
+        List<ArchiveAddress> withKey = addresses.stream()
+                .map(address -> new ArchiveAddress(address.host(), address.port(), key))
+                .toList();
+        LocalCluster own = settings == null ? null : LocalCluster.open(settings);
+        return own != null && !own.isSpread() && own.members().equals(named.members())
+                ? BackupSources.ofOwnMachine(withKey, nodeFolders(settings))
+                : new BackupSources(folders, withKey);
     }
 }

@@ -83,6 +83,8 @@ final class VenueLifeTest {
                 PosixFilePermissions.toString(Files.getPosixFilePermissions(dir.resolve("keys/backup.key"))));
         assertTrue(LocalCluster.open(dir).areKeysRequired());
 
+        String copied = Files.readString(dir.resolve("logs/backup.log"));
+        assertTrue(copied.contains("node-0; read "), () -> "a node on this machine is read from its files: " + copied);
         kill("backup");
         tally("venue status").fails(1);
         assertTrue(status("backup").path("ageSeconds").isNumber());
