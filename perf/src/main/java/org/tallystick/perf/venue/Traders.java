@@ -33,6 +33,11 @@ final class Traders extends SessionPeer implements Pause {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long QUOTE_NAP_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
+    /** Above this rate, a thread that wakes for each command never sleeps, and takes a core from the venue. */
+    private static final long TICKING_RATE = 20_000;
+
+    private static final long TICK_NS = TimeUnit.MICROSECONDS.toNanos(500);
+
     /** Changes of the leader since the start. */
     int failovers;
 
@@ -156,6 +161,14 @@ final class Traders extends SessionPeer implements Pause {
         }
     }
 
+    /**
+     * How the thread waits during a round. At a high rate it sends what is due, and reads what has come, once in a tick.
+     * Round trips count from when a command was due, so they include both waits.
+     */
+    Pause pauseAt(long ratePerSecond) {
+        return ratePerSecond <= TICKING_RATE ? this : new Ticks();
+    }
+
     private boolean isQuoteInFlight() {
         long quotes = 0;
         for (ExchangeSession maker : makers) {
@@ -168,6 +181,19 @@ final class Traders extends SessionPeer implements Pause {
     public void close() {
         CloseHelper.quietCloseAll(connections);
         CloseHelper.quietCloseAll(endpoints);
+    }
+
+    /** Runs the media driver before and after each sleep. A pass that takes a whole tick is followed by no sleep. */
+    private final class Ticks implements Pause {
+        private long wokenNs = System.nanoTime();
+
+        @Override
+        public void idle(int work) {
+            driver.idle(1);
+            LockSupport.parkNanos(wokenNs + TICK_NS - System.nanoTime());
+            wokenNs = System.nanoTime();
+            driver.idle(1);
+        }
     }
 
     /** Listens to the connection of one trader. */

@@ -112,7 +112,7 @@ final class VenueTurn {
         try (PartWatch watch = new PartWatch(venue, leadIn.plus(length), terms.catchUp())) {
             long cpuBeforeNs = ThisMachine.ownProcessorNs();
             RoundResult result = LoadDriver.atRate(
-                    traders, traders, new Round(rate, leadIn, length, Round.GRACE, traders.sessions()));
+                    traders, traders.pauseAt(rate), new Round(rate, leadIn, length, Round.GRACE, traders.sessions()));
             long cpuNs = ThisMachine.ownProcessorNs() - cpuBeforeNs;
             traders.end();
             if (customer != null) {
