@@ -26,6 +26,9 @@ public final class EventStreamFormat {
     /** Aeron stream id of the event stream. */
     public static final int STREAM_ID = 7110;
 
+    /** Aeron stream id on which a node replays new events in large pieces, about ten times a second. */
+    public static final int PACED_REPLAY_STREAM_ID = 7134;
+
     /** Aeron session id of the event stream, the same on every node. */
     public static final int SESSION_ID = 711_000_001;
 

@@ -29,6 +29,7 @@ import org.tallystick.client.internal.NodeEvents;
 import org.tallystick.client.internal.WholeRecord;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.node.ClientDriver;
+import org.tallystick.node.Threading;
 
 /** The stream of running nodes, which continues with another node if one is lost. */
 final class LiveEvents implements EventStreamListener {
@@ -72,12 +73,14 @@ final class LiveEvents implements EventStreamListener {
 
     /** Reads until the feed is over or the export is stopped; {@code onCaughtUp} runs whenever nothing is left to read. */
     void read(ExportFeed feed, BooleanSupplier isStopped, Runnable onCaughtUp) {
-        try (ClientDriver driver = ClientDriver.launchInBackground()) {
+        try (ClientDriver driver = ClientDriver.launch(Threading.AUTO)) {
             idle = new BackgroundIdle(driver.idleStrategy());
             EventStreamConfig config = EventStreamConfig.of(driver.folder(), archives)
                     .idle(driver.idleStrategy())
                     .responsesTo(ArchiveAddress.replyChannel(addresses))
-                    .key(addresses.get(0).key());
+                    .key(addresses.get(0).key())
+                    .prefersFollowers(!ArchiveAddress.isOnlyFirstHere(addresses))
+                    .paced();
             ExportCheckpoint begin = feed.begin();
             if (begin.lastSeq() > 0) {
                 begin.checkCluster(clusterId(config, isStopped));

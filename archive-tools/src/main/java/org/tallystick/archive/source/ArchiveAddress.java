@@ -3,7 +3,9 @@ package org.tallystick.archive.source;
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.util.List;
 import org.tallystick.base.Addresses;
 import org.tallystick.base.SourceAddress;
@@ -64,6 +66,20 @@ public record ArchiveAddress(String host, int port, ClientKey key) {
             }
         }
         return archives.get(0).replyChannel();
+    }
+
+    /** Whether the first archive is on this machine, and another is not. A reader then stays with the first. */
+    public static boolean isOnlyFirstHere(List<ArchiveAddress> archives) {
+        return archives.get(0).isHere() && !archives.stream().allMatch(ArchiveAddress::isHere);
+    }
+
+    private boolean isHere() {
+        try {
+            InetAddress address = InetAddress.getByName(host);
+            return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     @Override

@@ -25,6 +25,7 @@ import org.tallystick.gateway.common.StreamLag;
 import org.tallystick.metrics.Metrics;
 import org.tallystick.node.ClientDriver;
 import org.tallystick.node.Member;
+import org.tallystick.node.Threading;
 import org.tallystick.node.local.LocalCluster;
 import org.tallystick.node.local.LocalNode;
 import org.tallystick.node.status.RemoteCluster;
@@ -168,13 +169,14 @@ final class SealRunCommand extends TallyCommand {
                 ? new ClusterWait(() -> false, pages::notReady, this::warn)
                         .untilRouted(() -> ArchiveAddress.replyChannel(archives))
                 : ArchiveAddress.replyChannel(archives);
-        try (ClientDriver driver = ClientDriver.launchInBackground()) {
+        try (ClientDriver driver = ClientDriver.launch(Threading.AUTO)) {
             EventStreamConfig config = EventStreamConfig.of(
                             driver.folder(),
                             archives.stream().map(ArchiveAddress::channel).toList())
                     .key(archives.get(0).key())
                     .idle(driver.idleStrategy())
-                    .responsesTo(replies);
+                    .responsesTo(replies)
+                    .paced();
             return seal(terms, SealSource.ofNodes(() -> config), purged);
         }
     }

@@ -10,6 +10,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.client.access.ClientKey;
 import org.tallystick.client.transport.FeedAddress;
 import org.tallystick.client.transport.GatewayAddress;
+import org.tallystick.codecs.EventStreamFormat;
 
 /**
  * Where an event stream is read, and from which event on.
@@ -233,6 +234,16 @@ public record EventStreamConfig(
      */
     public EventStreamConfig prefersFollowers(boolean isPreferred) {
         return with(builder -> builder.prefersFollowers = isPreferred);
+    }
+
+    /**
+     * Makes the nodes send new events in large pieces, about ten times a second. That costs them and the reader much less CPU
+     * time than a datagram for each batch. Only over UDP: it sets the Aeron stream of the events.
+     *
+     * @return the changed configuration
+     */
+    public EventStreamConfig paced() {
+        return with(builder -> builder.replayStreamId = EventStreamFormat.PACED_REPLAY_STREAM_ID);
     }
 
     /** {@return whether it leads to binary gateways, which serve a participant's view but not the event stream} */

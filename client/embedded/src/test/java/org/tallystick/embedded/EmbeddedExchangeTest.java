@@ -2,23 +2,30 @@ package org.tallystick.embedded;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.CncFileDescriptor;
 import io.aeron.archive.client.AeronArchive;
+import java.io.File;
+import java.nio.MappedByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.agrona.IoUtil;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tallystick.client.EventHandler;
+import org.tallystick.client.EventStreamConfig;
 import org.tallystick.client.EventStreamConfig.Checkpoint;
 import org.tallystick.client.EventStreamReader;
 import org.tallystick.client.EventText;
@@ -56,6 +63,56 @@ class EmbeddedExchangeTest {
             }
             accepted.assertOrders(1, 5_000);
             assertEquals(accepted.begun, accepted.committed);
+        }
+    }
+
+    @Test
+    void shouldBoundAPacedReplayByALimitThatFollowsTheEvents() {
+        try (EmbeddedExchange exchange = EmbeddedExchange.launch(MEMORY);
+                Market market = Market.open(exchange)) {
+            EventStreamConfig config = exchange.eventStreamConfig().paced();
+            Accepted accepted = new Accepted();
+            Checkpoint place = Checkpoint.START;
+            // The second reader begins beyond the limit that the first has left.
+            for (int orders = 0; orders < 400; orders += 200) {
+                try (EventStreamReader events = new EventStreamReader(config.checkpoint(place), accepted)) {
+                    Polling.await(
+                            () -> "caught up",
+                            events::isCaughtUp,
+                            () -> config.idle().idle(events.poll()));
+                    market.bid(orders + 1, 100);
+                    market.awaitReports(orders + 100);
+                    readOrders(events, accepted, orders + 100);
+                    assertTrue(pacedLimit(config.aeronFolder()) >= events.position());
+                    assertEquals(1, events.replays());
+                    assertNull(events.lastFailure());
+                    place = events.checkpoint();
+                }
+                market.bid(orders + 101, 100);
+                market.awaitReports(orders + 200);
+                try (EventStreamReader events =
+                        new EventStreamReader(exchange.eventStreamConfig().checkpoint(place), accepted)) {
+                    readOrders(events, accepted, orders + 200);
+                    place = events.checkpoint();
+                }
+            }
+            accepted.assertOrders(1, 400);
+        }
+    }
+
+    private static long pacedLimit(String aeronFolder) {
+        MappedByteBuffer file =
+                IoUtil.mapExistingFile(new File(aeronFolder, CncFileDescriptor.CNC_FILE), "the driver's counters");
+        try {
+            DirectBuffer layout = CncFileDescriptor.createMetaDataBuffer(file);
+            long[] limit = {-1};
+            new CountersReader(
+                            CncFileDescriptor.createCountersMetaDataBuffer(file, layout),
+                            CncFileDescriptor.createCountersValuesBuffer(file, layout))
+                    .forEach((value, id, label) -> limit[0] = label.contains("paced replays") ? value : limit[0]);
+            return limit[0];
+        } finally {
+            IoUtil.unmap(file);
         }
     }
 

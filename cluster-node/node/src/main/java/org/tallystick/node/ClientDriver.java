@@ -9,7 +9,6 @@ import org.agrona.CloseHelper;
 import org.agrona.SystemUtil;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.base.JvmFlags;
-import org.tallystick.codecs.InternalApi;
 import org.tallystick.node.driver.CrowdedSockets;
 import org.tallystick.node.driver.DriverRounds;
 import org.tallystick.node.driver.FollowingEndpoint;
@@ -70,15 +69,6 @@ public final class ClientDriver implements AutoCloseable {
         ClientDriver launched = new ClientDriver(
                 context().threadingMode(ThreadingMode.SHARED).sharedIdleStrategy(threading.newIdleStrategy()));
         launched.idle = threading::newIdleStrategy;
-        return launched;
-    }
-
-    /** Starts a driver with its own thread for readers that no order depends on. Their events arrive up to 20 ms late, in batches. */
-    @InternalApi
-    public static ClientDriver launchInBackground() {
-        ClientDriver launched = launchDrivenQuietly();
-        launched.idle = launched.quiet::newClientIdle;
-        launched.quiet.startInBackground();
         return launched;
     }
 

@@ -3,12 +3,13 @@ package org.tallystick.node;
 import io.aeron.archive.Archive;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.NetworkPublication;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.status.AtomicCounter;
 import org.tallystick.base.Doorbell;
 import org.tallystick.base.Sleeper;
+import org.tallystick.node.access.PacedReplays;
 import org.tallystick.node.driver.ArchiveTurns;
 import org.tallystick.node.driver.BatchInterval;
 import org.tallystick.node.driver.BatchPacer;
@@ -51,7 +52,9 @@ final class EventLoop implements AutoCloseable {
     /** Null if the archive runs in the node's duty cycle. Then the log is not paced. */
     private final ArchiveTurns archive;
 
-    private AtomicCounter replays;
+    /** Whether a replay may be waiting for each batch's events. */
+    private BooleanSupplier hasLiveReplays;
+
     private ReplicationInternals log;
 
     // The node's state as of the last duty cycle.
@@ -82,21 +85,25 @@ final class EventLoop implements AutoCloseable {
     }
 
     /** Installs the loan and the recording limit. Call before launching the archive from this context. */
-    void prepare(Archive.Context context) {
+    void prepare(Archive.Context context, PacedReplays ofReaders) {
+        hasLiveReplays = () -> context.replaySessionCounter().get() > ofReaders.count();
         if (archive != null) {
             IdleStrategy lending = archive.loan.betweenRounds(context.idleStrategy());
             context.idleStrategySupplier(() -> lending)
                     .threadFactory(AgentThreads.beforeStart(context.threadFactory(), conductor -> {
                         PacedRecording paced = PacedRecording.install(
                                 conductor, () -> pacer.recordingLimit(System.nanoTime()), context.fileIoMaxLength());
-                        archive.onLaunch(conductor, () -> paced.moveData(context.countedErrorHandler()), context);
+                        archive.onLaunch(
+                                conductor,
+                                () -> paced.moveData(context.countedErrorHandler()),
+                                context,
+                                hasLiveReplays);
                     }));
         }
     }
 
-    void onLaunched(Agent consensusModule, Archive.Context archiveContext) {
+    void onLaunched(Agent consensusModule) {
         log = new ReplicationInternals(consensusModule);
-        replays = archiveContext.replaySessionCounter();
     }
 
     /** Reads the ready sockets, and returns the byte count. A follower that may not sync wakes the archive. */
@@ -199,7 +206,7 @@ final class EventLoop implements AutoCloseable {
                 && rest.isTrading()
                 && work < SMALL_ROUND
                 && log.recorded() == recorded
-                && replays.get() == 0;
+                && !hasLiveReplays.getAsBoolean();
         isSelfContained = false;
         rest.idle(isFinished ? 0 : work, node.commands(), isReady, nowNs);
     }

@@ -31,6 +31,7 @@ import org.tallystick.codecs.NodePrincipal;
 import org.tallystick.engine.ExchangeEngine;
 import org.tallystick.node.access.ArchiveGuard;
 import org.tallystick.node.access.IngressGuard;
+import org.tallystick.node.access.PacedReplays;
 import org.tallystick.node.capacity.EverySecond;
 import org.tallystick.node.consensus.BlockReporter;
 import org.tallystick.node.consensus.CatchUpWatch;
@@ -99,6 +100,7 @@ final class NodeParts {
     /** Null unless the threading is {@code auto} or {@code quiet} and the node uses UDP. */
     private EventLoop loop;
 
+    private final PacedReplays pacedReplays = new PacedReplays();
     private Archive archive;
     private ClusteredServiceContainer container;
     private ConsensusModule consensusModule;
@@ -254,9 +256,9 @@ final class NodeParts {
         Archive.Context context = contexts.archive(archiveAeron, failStop.tolerant(ARCHIVE));
         context.threadFactory(failingWith(AgentThreads.beforeStart(context.threadFactory(), hooks)));
         if (loop != null) {
-            loop.prepare(context);
+            loop.prepare(context, pacedReplays);
         }
-        archive = ArchiveGuard.launch(context, node.gate(), NodeContexts.ownStreams()::contains);
+        archive = ArchiveGuard.launch(context, node.gate(), NodeContexts.ownStreams()::contains, pacedReplays);
         AgentInvoker archiveInvoker = archive.invoker();
         if (archiveInvoker != null) {
             hooks.accept(archiveInvoker.agent());
@@ -389,7 +391,7 @@ final class NodeParts {
             dutyCycle.moveToEnd(SERVICE);
         }
         if (loop != null) {
-            loop.onLaunched(consensusInvoker.agent(), archive.context());
+            loop.onLaunched(consensusInvoker.agent());
             // Reports and the log are sent in that duty cycle too, before the archive writes to a file.
             dutyCycle.moveToEnd(SENDER);
             if (archive.invoker() != null) {

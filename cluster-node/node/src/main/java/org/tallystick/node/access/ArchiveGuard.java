@@ -57,25 +57,28 @@ public final class ArchiveGuard implements FragmentHandler {
     private final Path folder;
     private final ArchiveInternals aeron;
     private final ArchiveAdmission room;
+    private final PacedReplays paced;
 
-    private ArchiveGuard(Agent conductor, Path folder, Gate gate, IntPredicate isOwnStream) {
+    private ArchiveGuard(Agent conductor, Path folder, Gate gate, IntPredicate isOwnStream, PacedReplays paced) {
+        this.paced = paced;
         this.folder = folder;
         this.gate = gate;
         this.isOwnStream = isOwnStream;
         aeron = new ArchiveInternals(conductor);
         room = new ArchiveAdmission(aeron, gate);
+        paced.install(aeron);
         aeron.intercept(this);
     }
 
     /** Launches an archive with one thread or none that is guarded from its first round on. */
-    public static Archive launch(Archive.Context context, Gate gate, IntPredicate isOwnStream) {
+    public static Archive launch(Archive.Context context, Gate gate, IntPredicate isOwnStream, PacedReplays paced) {
         Path folder = context.archiveDir().toPath().toAbsolutePath().getParent();
         context.threadFactory(AgentThreads.beforeStart(
-                context.threadFactory(), agent -> new ArchiveGuard(agent, folder, gate, isOwnStream)));
+                context.threadFactory(), agent -> new ArchiveGuard(agent, folder, gate, isOwnStream, paced)));
         Archive archive = Archive.launch(context);
         try {
             if (archive.invoker() != null) {
-                new ArchiveGuard(archive.invoker().agent(), folder, gate, isOwnStream);
+                new ArchiveGuard(archive.invoker().agent(), folder, gate, isOwnStream, paced);
             }
             return archive;
         } catch (RuntimeException e) {
@@ -109,7 +112,8 @@ public final class ArchiveGuard implements FragmentHandler {
             case ReplayRequestDecoder.TEMPLATE_ID ->
                 mayWriteTo(ReplayRequestDecoder.replayStreamIdEncodingOffset(), image)
                         && mayReplay(ReplayRequestDecoder.replayTokenEncodingOffset(), image)
-                        && hasRoom(ReplayRequestDecoder.replayStreamIdEncodingOffset(), image);
+                        && hasRoom(ReplayRequestDecoder.replayStreamIdEncodingOffset(), image)
+                        && pace();
             case BoundedReplayRequestDecoder.TEMPLATE_ID ->
                 mayWriteTo(BoundedReplayRequestDecoder.replayStreamIdEncodingOffset(), image)
                         && mayReplay(BoundedReplayRequestDecoder.replayTokenEncodingOffset(), image)
@@ -150,6 +154,11 @@ public final class ArchiveGuard implements FragmentHandler {
         long correlationId = request.getLong(BODY + ReplayRequestDecoder.correlationIdEncodingOffset(), LITTLE_ENDIAN);
         int streamId = request.getInt(BODY + streamOffset, LITTLE_ENDIAN);
         return room.mayReplay(image, request, BODY + header.blockLength(), sessionId(), correlationId, streamId);
+    }
+
+    private boolean pace() {
+        paced.onRequest(request);
+        return true;
     }
 
     /** Lets every request pass, so that it gets an answer. Aeron refuses the position that one which goes too far is given. */

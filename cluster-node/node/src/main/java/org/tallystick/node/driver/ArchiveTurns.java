@@ -6,6 +6,7 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.IpcPublication;
 import io.aeron.driver.PublicationImage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.agrona.concurrent.Agent;
 import org.tallystick.base.Doorbell;
@@ -18,7 +19,7 @@ import org.tallystick.node.internal.DriverStreams;
  * {@link #wake} and control requests wake the archive's thread. Only for the thread that owns the node.
  */
 public final class ArchiveTurns {
-    /** Without a replay, events are recorded along with the log, or else once for every 256 KiB. */
+    /** Without a live replay, events are recorded along with the log, or else once for every 256 KiB. */
     private static final int UNREAD_EVENTS_SHIFT = 18;
 
     /** Next to a longer sync, two context switches cost little, and blocking the node costs more. */
@@ -39,6 +40,7 @@ public final class ArchiveTurns {
     private Agent conductor;
     private IntSupplier dataRound;
     private Archive.Context context;
+    private BooleanSupplier hasLiveReplays = () -> false;
     private long lastData;
     private long lastOther;
     private boolean needsConductor;
@@ -55,8 +57,12 @@ public final class ArchiveTurns {
         loan = new ArchiveLoan(this::runArchive, nodeRound, bell);
     }
 
-    /** Call before the archive's thread starts. {@code moveData} runs the recordings and replays once. */
-    public void onLaunch(Agent archive, IntSupplier moveData, Archive.Context itsContext) {
+    /**
+     * Call before the archive's thread starts. {@code moveData} runs the recordings and replays once. {@code isReplaying}
+     * tells whether a replay may be waiting for each batch's events.
+     */
+    public void onLaunch(Agent archive, IntSupplier moveData, Archive.Context itsContext, BooleanSupplier isReplaying) {
+        hasLiveReplays = isReplaying;
         conductor = archive;
         dataRound = moveData;
         context = itsContext;
@@ -95,7 +101,7 @@ public final class ArchiveTurns {
         for (int i = 0; i < streams.localPublications.size(); i++) {
             IpcPublication stream = streams.localPublications.get(i);
             if (stream.streamId() == EventStreamFormat.STREAM_ID) {
-                data += DriverStreams.written(stream) >> (hasReplays() ? 0 : UNREAD_EVENTS_SHIFT);
+                data += DriverStreams.written(stream) >> (hasLiveReplays.getAsBoolean() ? 0 : UNREAD_EVENTS_SHIFT);
             } else {
                 other += DriverStreams.written(stream);
             }
@@ -106,13 +112,9 @@ public final class ArchiveTurns {
         lastOther = other;
     }
 
-    private boolean hasReplays() {
-        return context != null && context.replaySessionCounter().get() > 0;
-    }
-
     /** Marks the archive as due if a replay is active, which may have been waiting for flow control. */
     public void onWindowsMoved() {
-        isDue |= hasReplays();
+        isDue |= context != null && context.replaySessionCounter().get() > 0;
     }
 
     /** Wakes the archive's thread if there is new work. {@code logEnd} is how far a leader has released the log. */

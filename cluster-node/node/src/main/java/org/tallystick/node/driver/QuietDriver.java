@@ -3,8 +3,6 @@ package org.tallystick.node.driver;
 import io.aeron.driver.MediaDriver;
 import java.nio.channels.Selector;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.agrona.concurrent.IdleStrategy;
 import org.tallystick.base.Doorbell;
@@ -25,12 +23,6 @@ public final class QuietDriver implements AutoCloseable {
     /** Enough duty cycles for everything that a client writes, or asks of the driver, in one poll. */
     private static final int MOST_ROUNDS = 1024;
 
-    /** How long a driver in the background lets a stream's datagrams collect. */
-    private static final long LONGEST_COLLECTION_NS = TimeUnit.MILLISECONDS.toNanos(20);
-
-    /** A client that has sent a request so recently may be waiting for the response. */
-    private static final long RESPONSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
-
     private final MediaDriver.Context context;
     private final DriverPump pump;
     private final Doorbell arrivals = new Doorbell();
@@ -39,10 +31,6 @@ public final class QuietDriver implements AutoCloseable {
     private volatile long longestMs = LONGEST_SLEEP_MS;
     private volatile boolean isClosed;
     private long sleepMs = 1;
-    private boolean isInBackground;
-    private long requestedNs;
-    private long collectedNs;
-    private long collectedBytes;
 
     /** The driver must have no thread, and must not have run yet. */
     public QuietDriver(MediaDriver.Context context) {
@@ -53,13 +41,6 @@ public final class QuietDriver implements AutoCloseable {
     /** Starts a dedicated thread for the driver. */
     public void start() {
         new Thread(this::run, "client-driver").start();
-    }
-
-    /** Like {@link #start}, for readers that no order waits for. A steady stream is then read in batches. */
-    public void startInBackground() {
-        isInBackground = true;
-        requestedNs = System.nanoTime();
-        start();
     }
 
     private void run() {
@@ -88,34 +69,11 @@ public final class QuietDriver implements AutoCloseable {
         requests.listen();
         if (drive() + clientWork > 0) {
             sleepMs = 1;
-        } else if (isInBackground && collect()) {
-            pump.select();
         } else if (!isClosed && !pump.await(sleepMs)) {
             sleepMs = Math.min(longestMs, 2 * sleepMs);
         } else {
             drive();
         }
-    }
-
-    /**
-     * Sleeps while datagrams collect in the socket, or returns false if that does not pay. The sleep ends before an
-     * eighth of the window has arrived at the recent rate, so a replay that catches up loses no speed.
-     */
-    private boolean collect() {
-        long nowNs = System.nanoTime();
-        long bytes = pump.bytesReceived() - collectedBytes;
-        long spanNs = nowNs - collectedNs;
-        collectedBytes += bytes;
-        collectedNs = nowNs;
-        if (bytes == 0 || nowNs - requestedNs < RESPONSE_NS || pump.beforeSleep() > 0) {
-            return false;
-        }
-        long sleepNs = (long) Math.min(LONGEST_COLLECTION_NS, context.initialWindowLength() / 8.0 / bytes * spanNs);
-        if (sleepNs < LONGEST_COLLECTION_NS / 10) {
-            return false;
-        }
-        LockSupport.parkNanos(sleepNs);
-        return true;
     }
 
     private int drive() {
@@ -124,11 +82,7 @@ public final class QuietDriver implements AutoCloseable {
         }
         long receivedBefore = pump.bytesReceived();
         boolean hadCommands = pump.streams.hasCommands();
-        int sent = pump.send();
-        if (isInBackground && (hadCommands || sent > 0)) {
-            requestedNs = System.nanoTime();
-        }
-        int work = sent + pump.receive();
+        int work = pump.send() + pump.receive();
         int rounds = 0;
         do {
             work += pump.send() + pump.maintain();

@@ -11,6 +11,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.Agent;
 
@@ -100,6 +101,19 @@ public final class ArchiveInternals {
         Object replay = replays.get(replayId);
         long ownerId = replay == null ? sessionId : Lookups.getLong(SESSION_ID, Lookups.get(OWNER, replay));
         return ownerId != sessionId && hasSession(ownerId);
+    }
+
+    public int replayCount() {
+        return replays.size();
+    }
+
+    /** Counts the replays of the control sessions whose ids pass a test. */
+    public int replayCount(LongPredicate isCounted) {
+        int count = 0;
+        for (Object replay : replays.values()) {
+            count += isCounted.test(Lookups.getLong(SESSION_ID, Lookups.get(OWNER, replay))) ? 1 : 0;
+        }
+        return count;
     }
 
     /** The principal behind each replay, including those that still wait for their publication. */

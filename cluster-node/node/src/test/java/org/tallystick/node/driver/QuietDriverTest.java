@@ -38,13 +38,6 @@ final class QuietDriverTest {
         }
     }
 
-    @Test
-    void shouldWakeAClientInTheBackgroundForEachMessage() {
-        try (ClientDriver driver = ClientDriver.launchInBackground()) {
-            assertEquals(MESSAGES, sendToItself(driver, 1, idle -> WakingIdle.awaitDriver(idle, HOUR_NS, HOUR_NS)));
-        }
-    }
-
     /** Sends each message over UDP once the last has come, and returns how many came in their order. */
     private static int sendToItself(ClientDriver driver, int streamId, Consumer<IdleStrategy> await) {
         IdleStrategy idle = driver.idleStrategy();
