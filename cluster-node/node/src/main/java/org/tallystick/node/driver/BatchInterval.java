@@ -39,6 +39,7 @@ public final class BatchInterval {
     private final long longestNs;
     private final LongSupplier withheldNs;
     private long intervalNs;
+    private boolean isSharing;
 
     /** A running estimate of the median commit time. */
     private long typicalNs;
@@ -56,7 +57,12 @@ public final class BatchInterval {
     }
 
     public long nanos() {
-        return intervalNs;
+        return isSharing ? longestNs : intervalNs;
+    }
+
+    /** While the leader must leave CPU time to other processes, the interval is the longest. */
+    public void shareCores(boolean isNeeded) {
+        isSharing = isNeeded;
     }
 
     /** Takes the time from a batch's release to its commit, and adapts the interval at the end of each span. */
