@@ -238,7 +238,8 @@ public record EventStreamConfig(
 
     /**
      * Makes the nodes send new events in large pieces, about ten times a second. That costs them and the reader much less CPU
-     * time than a datagram for each batch. Only over UDP: it sets the Aeron stream of the events.
+     * time than a datagram for each batch. It sets the Aeron stream of the events, so over shared memory only one
+     * client of a driver may use it.
      *
      * @return the changed configuration
      */

@@ -1,7 +1,9 @@
 package org.tallystick.client.transport;
 
+import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ControlResponsePoller;
+import io.aeron.archive.codecs.ControlResponseCode;
 import io.aeron.exceptions.AeronException;
 import org.tallystick.codecs.InternalApi;
 import org.tallystick.codecs.keys.StatedRole;
@@ -11,22 +13,32 @@ import org.tallystick.codecs.keys.StatedRole;
 public final class RoleQuestion {
     private long correlationId;
 
+    /** The control session whose question was refused. A running replay outlasts the revocation of its key. */
+    private long refusedSessionId = Aeron.NULL_VALUE;
+
     /** Sends the question. An earlier one is forgotten. */
     public void ask(AeronArchive archive) {
+        if (archive.controlSessionId() == refusedSessionId) {
+            return;
+        }
         correlationId = archive.context().aeron().nextCorrelationId();
         archive.archiveProxy()
                 .findLastMatchingRecording(
                         0, "role", StatedRole.STREAM_ID, 0, correlationId, archive.controlSessionId());
     }
 
-    /** Reads one response of the archive, and throws if that is an error. Returns the role if it is that, or else null. */
+    /** Reads one response of the archive, and throws if that is another request's error. Returns the role if it is that, or else null. */
     public StatedRole poll(AeronArchive archive) {
         String error = archive.pollForErrorResponse();
-        if (error != null) {
-            throw new AeronException(error);
-        }
         ControlResponsePoller response = archive.controlResponsePoller();
         boolean isAnswer = response.isPollComplete() && response.correlationId() == correlationId;
-        return isAnswer && response.relevantId() >= 0 ? StatedRole.ofWord(response.relevantId()) : null;
+        if (error == null) {
+            return isAnswer && response.relevantId() >= 0 ? StatedRole.ofWord(response.relevantId()) : null;
+        }
+        if (!isAnswer || response.code() != ControlResponseCode.ERROR) {
+            throw new AeronException(error);
+        }
+        refusedSessionId = archive.controlSessionId();
+        return null;
     }
 }
