@@ -6,6 +6,7 @@ import org.tallystick.archive.table.ExportOptions;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.archive.table.RowBatch;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.Names;
 
 /** Makes the row that an export would store for an event, one at a time. It takes every event from the first one on. */
@@ -21,6 +22,13 @@ public final class EventRows {
     public EventRows(Names known) {
         this();
         names.add(known);
+    }
+
+    /** States whose account the next event names, for a caller that has not passed the account's definition. */
+    public void own(int accountId, int participantId) {
+        names.own(FieldKind.ACCOUNT, accountId, participantId);
+        // Only the last few ended accounts are remembered, so the names do not grow.
+        names.end(FieldKind.ACCOUNT, accountId);
     }
 
     public void onBegin(FrameHeaderDecoder frame) {

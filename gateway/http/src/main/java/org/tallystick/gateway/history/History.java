@@ -183,7 +183,7 @@ public final class History {
         queries.orders(ids, seq)
                 .forEach((id, stored) -> orders.put(
                         id,
-                        new OrderInfo(
+                        OrderInfo.of(
                                 market.assetOf(stored.entry()),
                                 stored.entry(),
                                 stored.change(),

@@ -74,6 +74,9 @@ final class AssetMarket {
     /** The event of its last rename, or 0. */
     long renamedSeq;
 
+    /** The ticker at the end of the last transaction that touched the market; null before the first. */
+    Ticker published;
+
     private String phase = "CLOSED";
     private EventRow indicative;
     private EventRow uncross;
@@ -190,6 +193,13 @@ final class AssetMarket {
             uncross = row;
         }
         auctionSeq = row.seq();
+    }
+
+    /** Whether the best prices differ from the published ones. An order without trades changes nothing else of a ticker. */
+    boolean hasNewBestPrice() {
+        return published == null
+                || published.bid != book.bestPrice(Side.BUY)
+                || published.ask != book.bestPrice(Side.SELL);
     }
 
     Ticker ticker() {

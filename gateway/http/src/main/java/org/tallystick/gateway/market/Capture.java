@@ -23,7 +23,11 @@ final class Capture {
     }
 
     <T> Capture all(Collection<T> values, Format<T> format) {
-        List<T> copy = new ArrayList<>(values);
+        return copied(new ArrayList<>(values), format);
+    }
+
+    /** The same for a list that nothing changes. */
+    <T> Capture copied(List<T> copy, Format<T> format) {
         parts.add(out -> out.all(copy, format));
         return this;
     }

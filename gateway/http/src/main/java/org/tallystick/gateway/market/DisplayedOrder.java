@@ -32,7 +32,7 @@ public record DisplayedOrder(long ticks, long lots) {
                     if (found.size() == most || visited > 2 * most) {
                         return found;
                     }
-                    if (market.order(order.orderId()).accountId() != exceptAccountId) {
+                    if (order.accountId() != exceptAccountId) {
                         found.add(new DisplayedOrder(
                                 level.price() / asset.tickSize(), order.displayedQty() / asset.lotSize()));
                     }

@@ -56,7 +56,7 @@ record Format<T>(BiConsumer<StateOutput, T> writer, Function<StateInput, T> read
                     .numbers(order.placedSeq())
                     .one(order.notional(), WIDE)
                     .number(order.trades()),
-            in -> new OrderInfo(
+            in -> OrderInfo.of(
                     in.one(ASSET), in.one(ROW), in.one(ROW), in.one(ROW), in.number(), in.one(WIDE), in.number()));
 
     /** Bit 0 of the flags marks a buy, and bit 1 says that the fee of a bust follows. */

@@ -23,7 +23,7 @@ public final class GatewayCommands {
     private long lastFirstSeq;
 
     /** A transaction is whole as long as its first step is kept. */
-    private record Kept(MarketModel.Step step, boolean isFirst) {}
+    private record Kept(RecentSteps.Step step, boolean isFirst) {}
 
     GatewayCommands(int window) {
         steps = new FairWindow<>(window);
@@ -40,8 +40,8 @@ public final class GatewayCommands {
     }
 
     /** Returns whether the step has an order, and the order's owner has caused the step through an HTTP gateway. */
-    boolean onStep(MarketModel.Step step) {
-        int sender = participantsBySession.get(step.event().get(Id.CAUSE_SESSION_ID));
+    boolean onStep(RecentSteps.Step step, int causeSessionId) {
+        int sender = participantsBySession.get(causeSessionId);
         if (sender == NOBODY) {
             return false;
         }
@@ -51,11 +51,11 @@ public final class GatewayCommands {
     }
 
     void dropUpTo(long seq) {
-        steps.dropWhile(kept -> kept.step.event().seq() <= seq, kept -> {});
+        steps.dropWhile(kept -> kept.step.seq() <= seq, kept -> {});
     }
 
     /** The steps of the transaction that has an event; null unless this window has the whole transaction. */
-    List<MarketModel.Step> transaction(long eventSeq) {
+    List<RecentSteps.Step> transaction(long eventSeq) {
         return steps.shares().stream()
                 .map(share -> transactionIn(share, eventSeq))
                 .filter(found -> !found.isEmpty() && found.get(0).isFirst)
@@ -67,7 +67,7 @@ public final class GatewayCommands {
     /** A share has gaps, so its next step may be of a later transaction. */
     private static List<Kept> transactionIn(Deque<Kept> share, long eventSeq) {
         long firstSeq = share.stream()
-                .filter(kept -> kept.step.event().seq() >= eventSeq)
+                .filter(kept -> kept.step.seq() >= eventSeq)
                 .mapToLong(kept -> kept.step.firstSeq())
                 .findFirst()
                 .orElse(Long.MAX_VALUE);

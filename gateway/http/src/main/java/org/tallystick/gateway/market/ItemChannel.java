@@ -34,7 +34,7 @@ class ItemChannel<T> implements Channel {
     public long update(ObjectNode message, long afterSeq) {
         List<T> next = items.after(afterSeq, IN_UPDATE);
         put(message, next);
-        return next.isEmpty() ? afterSeq : items.seqOf(next.get(next.size() - 1));
+        return items.seqAfter(afterSeq, next.size());
     }
 
     final void put(ObjectNode message, List<T> some) {

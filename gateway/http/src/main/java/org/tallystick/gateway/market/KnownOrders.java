@@ -8,10 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
-import org.agrona.collections.Long2ObjectHashMap;
-import org.tallystick.archive.table.EventRow;
-import org.tallystick.archive.table.ExportColumn.Text;
-import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.market.KeptOrders;
 
 /** The live orders and a window of ended ones, by the exchange's ids and the clients'. */
@@ -25,9 +21,16 @@ final class KnownOrders {
     private static final int NAME_HASH_BITS = 25;
 
     static final class Known {
-        private long orderId;
+        long orderId;
         OrderInfo order;
         PublicBook.Entry displayed;
+
+        // Its neighbours among its owner's OpenOrders.
+        Known previous;
+        Known next;
+
+        /** See {@link OrdersById}. */
+        Known nextInBucket;
 
         /** Whether the owner has entered or changed the order through an HTTP gateway. */
         boolean isOfGateway;
@@ -37,7 +40,9 @@ final class KnownOrders {
         private List<ClientName> names = List.of();
 
         void addFill(OwnFill fill) {
-            fills = append(fills, fill);
+            if (fills.size() < FILLS_KEPT) {
+                fills = append(fills, fill);
+            }
         }
 
         private static <T> List<T> append(List<T> list, T item) {
@@ -78,7 +83,7 @@ final class KnownOrders {
     /** Whether ended orders were dropped before the window was full. */
     boolean isCut;
 
-    private final Long2ObjectHashMap<Known> byId = new Long2ObjectHashMap<>();
+    private final OrdersById byId = new OrdersById();
     private final Map<ClientName, Known> byName = new HashMap<>();
     private final ArrayDeque<Known> ended = new ArrayDeque<>();
 
@@ -104,7 +109,7 @@ final class KnownOrders {
 
     /** The ids of some live or ended orders, in no particular order. */
     LongStream sample(int most) {
-        return byId.values().stream().limit(most).mapToLong(known -> known.orderId);
+        return byId.sample(most);
     }
 
     OrderInfo named(int accountId, String name) {
@@ -126,9 +131,10 @@ final class KnownOrders {
         return name.hashCode() * 0x9E3779B9 >>> Integer.SIZE - NAME_HASH_BITS;
     }
 
-    Known onAccepted(OrderInfo order) {
+    /** The text id is null if the order has none. */
+    Known onAccepted(OrderInfo order, String clientId) {
         Known known = add(order);
-        name(known);
+        name(known, clientId);
         return known;
     }
 
@@ -136,25 +142,15 @@ final class KnownOrders {
         Known known = new Known();
         known.order = order;
         known.orderId = order.orderId();
-        byId.put(known.orderId, known);
+        byId.add(known);
         return known;
     }
 
-    Known onEvent(long orderId, EventRow event) {
-        Known known = byId.get(orderId);
-        known.order = known.order.after(event);
-        if ("REPLACED".equals(event.find(Text.KIND))) {
-            name(known);
-        } else if (event.table() == ExportTable.TRADES && known.fills.size() < FILLS_KEPT) {
-            known.addFill(known.order.fill());
+    void onEnded(Known known) {
+        ended.add(known);
+        if (ended.size() > endedKept) {
+            dropOldest();
         }
-        if (!known.order.isLive()) {
-            ended.add(known);
-            if (ended.size() > endedKept) {
-                dropOldest();
-            }
-        }
-        return known;
     }
 
     private void dropOldest() {
@@ -166,23 +162,28 @@ final class KnownOrders {
     }
 
     private void forget(Known oldest) {
-        byId.remove(oldest.orderId);
-        oldest.names.forEach(name -> byName.remove(name, oldest));
+        byId.remove(oldest);
+        for (int i = 0; i < oldest.names.size(); i++) {
+            byName.remove(oldest.names.get(i), oldest);
+        }
     }
 
     void dropUpTo(long seq) {
-        while (!ended.isEmpty() && ended.peek().order.last().seq() <= seq) {
+        while (!ended.isEmpty() && ended.peek().order.seq() <= seq) {
             isCut = true;
             forget(ended.remove());
         }
-        endedOfGateways.dropWhile(known -> known.order.last().seq() <= seq, this::forget);
+        endedOfGateways.dropWhile(known -> known.order.seq() <= seq, this::forget);
     }
 
-    private void name(Known known) {
-        String id = known.order.clientId();
+    /** Takes the text id that an order has after its acceptance or a replace, or null. */
+    void name(Known known, String id) {
+        if (id == null) {
+            return;
+        }
         noteName(id);
         ClientName name = new ClientName(known.order.accountId(), id);
-        if (id != null && byName.put(name, known) != known) {
+        if (byName.put(name, known) != known) {
             known.names = Known.append(known.names, name);
             if (known.names.size() > NAMES_KEPT) {
                 byName.remove(known.names.get(0), known);
@@ -194,7 +195,7 @@ final class KnownOrders {
     void save(Capture out) {
         List<Saved> all = new ArrayList<>(byId.size());
         ended.forEach(known -> all.add(saved(known)));
-        byId.values().forEach(known -> {
+        byId.forEach(known -> {
             if (known.order.isLive()) {
                 all.add(saved(known));
             }
@@ -214,7 +215,7 @@ final class KnownOrders {
     }
 
     /** Returns the live orders, by their ids. */
-    List<OrderInfo> load(StateInput in) {
+    List<Known> load(StateInput in) {
         usedNames.or(BitSet.valueOf(in.one(Format.NUMBERS)));
         List<Known> live = new ArrayList<>();
         for (int left = in.integer(); left > 0; left--) {
@@ -231,9 +232,7 @@ final class KnownOrders {
             known.names.forEach(name -> byName.put(name, known));
             (saved.order.isLive() ? live : ended).add(known);
         }
-        return live.stream()
-                .sorted(Comparator.comparingLong(known -> known.orderId))
-                .map(known -> known.order)
-                .toList();
+        live.sort(Comparator.comparingLong(known -> known.orderId));
+        return live;
     }
 }

@@ -12,17 +12,14 @@ import org.tallystick.archive.store.ResetTimes;
 import org.tallystick.archive.store.StoreQueries;
 import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Id;
-import org.tallystick.archive.table.ExportColumn.Numeric;
 import org.tallystick.archive.table.ExportColumn.Text;
 import org.tallystick.archive.table.TableRows;
 import org.tallystick.client.market.KeptCalendars;
-import org.tallystick.client.market.KeptEvent;
 import org.tallystick.client.market.KeptOrders;
 import org.tallystick.client.market.MarketReplica;
 import org.tallystick.client.market.ReaderState;
 import org.tallystick.client.market.ReplicaBook;
 import org.tallystick.client.market.ReplicaOrder;
-import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.events.AccountDefinedDecoder;
 import org.tallystick.codecs.events.AssetDefinedDecoder;
 import org.tallystick.codecs.events.CalendarSetDecoder;
@@ -37,8 +34,8 @@ import org.tallystick.codecs.events.ScheduleSetDecoder;
 import org.tallystick.codecs.events.SessionCreatedDecoder;
 import org.tallystick.codecs.events.SessionRemovedDecoder;
 import org.tallystick.codecs.events.TradeBustedDecoder;
+import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.schema.Names;
-import org.tallystick.codecs.types.Standing;
 import org.tallystick.gateway.http.ApiException;
 
 /** All that follows from the events up to one. It is the same at every gateway, its windows included. */
@@ -46,16 +43,7 @@ final class MarketModel {
     // Measured heap for a live order, without and with a text id and an expiry.
     private static final int PLAIN_ORDER_BYTES = 700;
     private static final int FULL_ORDER_BYTES = 1_300;
-    private static final int SAMPLED_ORDERS = 100;
-
-    /** An event of a recent transaction, with an order as it left it, or null. */
-    record Step(EventRow event, OrderInfo order, long firstSeq) {
-        static final Format<Step> FORMAT = new Format<>(
-                (out, step) -> out.one(step.event, Format.ROW)
-                        .one(step.order, Format.ORDER)
-                        .number(step.firstSeq),
-                in -> new Step(in.one(Format.ROW), in.one(Format.ORDER), in.number()));
-    }
+    private static final int SAMPLED_ORDERS = 400;
 
     /** Takes each transaction before the rest of the model does. Null for a recorded day, which is never saved. */
     final ReaderState state;
@@ -67,6 +55,7 @@ final class MarketModel {
     final ValueChannel<AssetMarket.Ticker> tickers =
             new ValueChannel<>("tickers", Integer.MAX_VALUE, AssetMarket.Ticker::json);
     final KnownOrders orders;
+    final RecentSteps steps;
     final RecentTrades recentTrades = new RecentTrades();
     final Calendars calendars;
     final MoneyModel money;
@@ -90,15 +79,16 @@ final class MarketModel {
     private final Recent.Room marginRoom;
     private final Recent.Room mmpRoom;
     private final Recent.Room stepRoom;
-    private final Recent<Step> steps;
-    private final GatewayCommands gatewayCommands;
-    private final List<KnownOrders.Known> touchedOrders = new ArrayList<>();
+    private final OrderModel orderModel;
     private final List<AssetMarket> touchedAssets = new ArrayList<>();
     private long definedSeq;
 
     MarketModel(int window, ReaderState state) {
         this.state = state;
         replica = state == null ? new MarketReplica(true) : state.feed().market();
+        if (state != null) {
+            state.wantPackets(false);
+        }
         calendars = new Calendars(
                 state == null ? KeptCalendars.none() : state.kept().calendars());
         bookRoom = new Recent.Room(2 * window);
@@ -108,9 +98,9 @@ final class MarketModel {
         marginRoom = new Recent.Room(window);
         mmpRoom = new Recent.Room(window);
         stepRoom = new Recent.Room(window);
-        steps = new Recent<>(stepRoom, 0, step -> step.event.seq());
-        gatewayCommands = new GatewayCommands(window / 5);
+        steps = new RecentSteps(stepRoom, window / 5);
         orders = new KnownOrders(window / 2);
+        orderModel = new OrderModel(this, replica);
         money = new MoneyModel(this, replica.ledger());
         replica.ledger().subscribe(money);
     }
@@ -147,7 +137,7 @@ final class MarketModel {
             case GenesisAppliedDecoder.TEMPLATE_ID -> genesis = row;
             case SessionCreatedDecoder.TEMPLATE_ID -> {
                 portfolios.get(row.get(Id.PARTICIPANT_ID)).sessions.put(row.get(Id.SESSION_ID), row.get(Text.NAME));
-                gatewayCommands.onSessionCreated(row);
+                steps.ofGateways.onSessionCreated(row);
             }
             default -> {
                 // No other event defines anything.
@@ -165,11 +155,21 @@ final class MarketModel {
     }
 
     /** Takes an event after the definitions of its transaction. */
-    void onEvent(EventRow row, int templateId, DirectBuffer buffer, int offset) {
-        if (state == null && !Names.isDefinition(templateId)) {
-            replica.onTime(row.timeNs());
-            replica.onEvent(templateId, buffer, offset);
+    void onEvent(PendingEvent event) {
+        if (state == null && !Names.isDefinition(event.templateId)) {
+            replica.onTime(event.frame.engineTime());
+            replica.onEvent(event.templateId, event.buffer, event.offset);
         }
+        if (event.templateId == TransferBookedDecoder.TEMPLATE_ID) {
+            money.onTransfer(event);
+        } else if (event.row == null) {
+            orderModel.onEvent(event);
+        } else {
+            onRow(event.row, event.templateId, event.buffer, event.offset);
+        }
+    }
+
+    private void onRow(EventRow row, int templateId, DirectBuffer buffer, int offset) {
         if (templateId == MmpTriggeredDecoder.TEMPLATE_ID) {
             MmpTrigger.publish(this, row, buffer, offset);
         }
@@ -180,13 +180,7 @@ final class MarketModel {
         }
         changes.onEvent(row, templateId, buffer, offset);
         switch (row.table()) {
-            case ORDERS -> onOrder(orders.onAccepted(OrderInfo.entered(assetOf(row), row)));
-            case ORDER_EVENTS -> onOrder(orders.onEvent(row.get(Numeric.ORDER_ID), row));
-            case TRADES -> {
-                onTrade(row);
-                onOrder(orders.onEvent(row.get(Numeric.BUY_ORDER_ID), row));
-                onOrder(orders.onEvent(row.get(Numeric.SELL_ORDER_ID), row));
-            }
+            case TRADES -> onTrade(row);
             case INSTRUMENTS -> {
                 byTicker.put(assetOf(row).ticker(), touch(row));
                 touch(row).onPhase(row);
@@ -207,26 +201,20 @@ final class MarketModel {
                     SessionRemovedDecoder event =
                             new SessionRemovedDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
                     portfolios.get(event.participantId()).sessions.remove(event.sessionId());
-                    gatewayCommands.onSessionRemoved(event.sessionId());
+                    steps.ofGateways.onSessionRemoved(event.sessionId());
                 }
             }
             case CONTROLS -> onControl(row, templateId);
             default -> {
                 if (OrderInfo.isRejection(row)) {
                     orders.noteName(row.get(Text.CL_ORD_TEXT));
-                    portfolios.get(row.get(Id.PARTICIPANT_ID)).onOrder(OrderInfo.entered(assetOf(row), row));
+                    portfolios.get(row.get(Id.PARTICIPANT_ID)).report(OrderInfo.entered(assetOf(row), row));
                 }
             }
         }
         if (steps.lastSeq() < row.seq()) {
-            add(new Step(row, null, seq + 1));
+            steps.add(new RecentSteps.Step(row, null, seq + 1), row.get(Id.CAUSE_SESSION_ID));
         }
-    }
-
-    /** Returns what {@link GatewayCommands#onStep} does. */
-    private boolean add(Step step) {
-        steps.add(step);
-        return gatewayCommands.onStep(step);
     }
 
     private void onControl(EventRow row, int templateId) {
@@ -249,6 +237,7 @@ final class MarketModel {
         if (oldest != null) {
             onFinal(oldest);
         }
+        orderModel.onTrade(assetOf(trade), trade);
     }
 
     void onFinal(EventRow oldest) {
@@ -299,14 +288,6 @@ final class MarketModel {
         }
     }
 
-    private void onOrder(KnownOrders.Known known) {
-        touchedOrders.add(known);
-        if (known.order.accountId() != Contract.HOUSE) {
-            portfolios.get(known.order.participantId()).onOrder(known.order);
-        }
-        known.isOfGateway |= add(new Step(known.order.last(), known.order, seq + 1));
-    }
-
     private AssetMarket touch(EventRow row) {
         return touch(assets.get(row.get(Id.INSTRUMENT_ID)));
     }
@@ -319,10 +300,10 @@ final class MarketModel {
     }
 
     /** Books are published between transactions only, when no aggressor is on its way. */
-    void onCommit(EventRow last) {
-        seq = last.seq();
-        logPosition = last.get(Numeric.LOG_POSITION);
-        timeNs = last.timeNs();
+    void onCommit(PendingEvent last) {
+        seq = last.seq;
+        logPosition = last.frame.logPosition();
+        timeNs = last.frame.engineTime();
         if (state == null) {
             replica.onCommit();
         }
@@ -335,7 +316,7 @@ final class MarketModel {
         rooms().forEach(room -> room.dropUpTo(lastSeq));
         mmpRoom.dropUpTo(lastSeq);
         orders.dropUpTo(lastSeq);
-        gatewayCommands.dropUpTo(lastSeq);
+        steps.ofGateways.dropUpTo(lastSeq);
     }
 
     void endRound() {
@@ -345,16 +326,9 @@ final class MarketModel {
 
     private void publish() {
         money.onCommit();
-        for (KnownOrders.Known known : touchedOrders) {
-            ReplicaOrder live = replica.order(known.order.orderId());
-            PublicBook.Entry displayed = live == null || live.standing() != Standing.ACTIVE
-                    ? null
-                    : new PublicBook.Entry(
-                            seq, known.order.placedSeq(), live.side(), live.price(), live.displayedQty());
-            touch(known.order.entry()).book.change(known.displayed, displayed, seq, timeNs);
-            known.displayed = displayed;
-        }
-        for (AssetMarket market : touchedAssets) {
+        orderModel.onCommit();
+        for (int i = 0; i < touchedAssets.size(); i++) {
+            AssetMarket market = touchedAssets.get(i);
             ReplicaBook book = replica.book(market.asset.id());
             if (book == null) {
                 // This transaction has delisted it.
@@ -362,11 +336,11 @@ final class MarketModel {
             }
             market.protection.onCommit(seq, book);
             AssetMarket.Ticker ticker = market.ticker();
+            market.published = ticker;
             if (!ticker.equals(tickers.get(market.asset.id()))) {
                 tickers.put(market.asset.id(), seq, ticker);
             }
         }
-        touchedOrders.clear();
         touchedAssets.clear();
     }
 
@@ -406,23 +380,8 @@ final class MarketModel {
 
     private void beginWith(KeptOrders live) {
         start = new HistoryStart(seq, timeNs);
-        replayKept(this::onEvent);
-        PendingEvents rows = new PendingEvents(state.feed().names());
-        live.forEach(kept -> {
-            EventRow entry = rows.rowOf(kept.entry());
-            EventRow change = kept.change().equals(kept.entry()) ? entry : rows.rowOf(kept.change());
-            EventRow last = kept.last().equals(kept.change()) ? change : rows.rowOf(kept.last());
-            OrderInfo order = new OrderInfo(
-                    assetOf(entry), entry, change, last, kept.placedSeq(), kept.notional(), kept.trades());
-            KnownOrders.Known known = orders.onAccepted(order);
-            for (KeptEvent event : kept.firstTrades()) {
-                EventRow trade = rows.rowOf(event);
-                known.addFill(new OwnFill(order.asset(), trade, order.isBuy()));
-                recentTrades.beginWith(trade, kept.bustedIds().contains(RecentTrades.idOf(trade)));
-            }
-            touchedOrders.add(known);
-            reopen(order);
-        });
+        replayKept(this::onRow);
+        orderModel.beginWith(live, new PendingEvents(state.feed().names()));
         portfolios.forEach((id, portfolio) -> portfolio.beginAfter(live.events(id)));
         money.beginWith(state.feed().positions());
         for (AssetMarket market : assets.values()) {
@@ -438,12 +397,6 @@ final class MarketModel {
         assets.values().forEach(market -> market.book.beginAfter(seq));
     }
 
-    private void reopen(OrderInfo order) {
-        if (order.accountId() != Contract.HOUSE) {
-            portfolios.get(order.participantId()).open.put(order.orderId(), order);
-        }
-    }
-
     /** Takes time in proportion to the live state, and copies the references of the windows. */
     Capture save() {
         Capture out =
@@ -454,7 +407,7 @@ final class MarketModel {
         portfolios.values().forEach(portfolio -> portfolio.save(out));
         tickers.save(out, AssetMarket.Ticker.FORMAT);
         money.save(out);
-        steps.save(out, Step.FORMAT);
+        steps.save(out);
         rooms().forEach(room -> room.save(out));
         changes.save(out);
         money.savePayments(out);
@@ -471,12 +424,12 @@ final class MarketModel {
         model.start = new HistoryStart(in.number(), in.number());
         model.rulesVersion = in.integer();
         model.recentTrades.load(in);
-        model.orders.load(in).forEach(model::reopen);
+        model.orders.load(in).forEach(model.orderModel::reopen);
         model.assets.forEach((id, market) -> market.load(in, model.replica.book(id)));
         model.portfolios.values().forEach(portfolio -> portfolio.load(in));
         model.tickers.load(in, AssetMarket.Ticker.FORMAT);
         model.money.load(in);
-        model.steps.load(in, Step.FORMAT);
+        model.steps.load(in);
         model.rooms().forEach(room -> room.load(in));
         // The files of release 0.2 end here.
         if (in.hasMore()) {
@@ -512,10 +465,12 @@ final class MarketModel {
     }
 
     Asset assetOf(EventRow row) {
-        AssetMarket market = assets.get(row.get(Id.INSTRUMENT_ID));
-        return market == null
-                ? changes.delisted.getOrDefault(row.get(Id.INSTRUMENT_ID), Asset.unknown(row.get(Id.INSTRUMENT_ID)))
-                : market.asset;
+        return assetOf(row.get(Id.INSTRUMENT_ID));
+    }
+
+    Asset assetOf(int id) {
+        AssetMarket market = assets.get(id);
+        return market == null ? changes.delisted.getOrDefault(id, Asset.unknown(id)) : market.asset;
     }
 
     /** The instrument may have been delisted since a request named it. */
@@ -534,22 +489,5 @@ final class MarketModel {
             throw ApiException.accessEnded();
         }
         return portfolio;
-    }
-
-    /** The steps of the transaction with an event; null where they are not all kept. */
-    List<Step> transaction(long eventSeq) {
-        List<Step> recent = recentTransaction(eventSeq);
-        return recent == null ? gatewayCommands.transaction(eventSeq) : recent;
-    }
-
-    private List<Step> recentTransaction(long eventSeq) {
-        List<Step> at = steps.after(eventSeq - 1, 1);
-        if (at.isEmpty() || !steps.hasAllAfter(Math.min(eventSeq, at.get(0).firstSeq) - 1)) {
-            return null;
-        }
-        long firstSeq = at.get(0).firstSeq;
-        return steps.after(firstSeq - 1, Integer.MAX_VALUE).stream()
-                .takeWhile(step -> step.firstSeq == firstSeq)
-                .toList();
     }
 }

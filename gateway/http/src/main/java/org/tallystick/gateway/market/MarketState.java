@@ -52,6 +52,7 @@ public final class MarketState {
     private long jumps;
     private volatile long appliedNs;
     private boolean isPlaced = true;
+    private boolean isPlaceAwaited;
     private volatile long termsSeq;
     private volatile IntFunction<Asset> storedAssets = Asset::unknown;
     private volatile LongPredicate storedBusts = tradeId -> false;
@@ -125,13 +126,17 @@ public final class MarketState {
     private synchronized void notePlace(long position, long nextSeq, long runningHash) {
         feed().input().onCheckpointAt(position, nextSeq, runningHash);
         isPlaced = true;
-        notifyAll();
+        if (isPlaceAwaited) {
+            isPlaceAwaited = false;
+            notifyAll();
+        }
     }
 
     /** Reads at a moment when the market knows its place in the stream, which comes just after each transaction. */
     synchronized <T> T readPlaced(Supplier<T> reading) {
         try {
             for (int waits = 0; !isPlaced && waits < MAX_PLACE_WAITS; waits++) {
+                isPlaceAwaited = true;
                 wait(1);
             }
         } catch (InterruptedException e) {
@@ -180,7 +185,10 @@ public final class MarketState {
                 isPlaced = false;
             }
             transaction.moveTo(model);
-            termsSeq = model.money.termsSeq;
+            if (termsSeq != model.money.termsSeq) {
+                // A volatile write waits for all earlier ones, so it is skipped where it can be.
+                termsSeq = model.money.termsSeq;
+            }
             appliedNs = System.nanoTime();
             forSeq.takeDue(model.seq, due);
             forPosition.takeDue(model.logPosition, due);
@@ -461,16 +469,9 @@ public final class MarketState {
     /** {@return live orders of a participant, by id} */
     public synchronized List<OrderInfo> openOrders(
             int participantId, long afterOrderId, int limit, Predicate<OrderInfo> filter) {
-        List<OrderInfo> found = new ArrayList<>();
-        for (Map.Entry<Long, OrderInfo> open : model.user(participantId).open.entrySet()) {
-            if (found.size() == limit) {
-                break;
-            }
-            if (open.getKey() > afterOrderId && filter.test(open.getValue())) {
-                found.add(open.getValue());
-            }
-        }
-        return found;
+        return model.user(participantId)
+                .open
+                .first(limit, order -> order.orderId() > afterOrderId && filter.test(order));
     }
 
     public synchronized List<AlertInfo> alerts(int participantId) {
@@ -531,18 +532,18 @@ public final class MarketState {
 
     /** {@return what the transaction with an event did; null where only the store knows} */
     public OwnTransaction transaction(int participantId, long eventSeq) {
-        List<MarketModel.Step> steps = read(() -> model.transaction(eventSeq));
+        List<RecentSteps.Step> steps = read(() -> model.steps.transaction(eventSeq));
         if (steps == null) {
             return null;
         }
         Map<Long, OrderInfo> states = new HashMap<>();
         steps.stream()
-                .map(MarketModel.Step::order)
+                .map(RecentSteps.Step::order)
                 .filter(Objects::nonNull)
                 .forEach(order -> states.put(order.orderId(), order));
         return OwnTransaction.of(
                 participantId,
-                steps.stream().map(MarketModel.Step::event).distinct().toList(),
+                steps.stream().map(RecentSteps.Step::event).distinct().toList(),
                 this,
                 ids -> states);
     }

@@ -29,14 +29,15 @@ import org.tallystick.client.market.Positions;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.clearing.ClearingTerms;
 import org.tallystick.codecs.clearing.Contract;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.types.LedgerAccount;
 import org.tallystick.codecs.types.PositionCause;
-import org.tallystick.codecs.types.TransferKind;
 
 /** Takes the events about money to the markets and portfolios that they concern. The ledger itself is the replica's. */
 final class MoneyModel implements LedgerListener {
     final NavigableMap<String, Currency> bySymbol = new TreeMap<>();
-    final Map<Integer, Currency> byId = new HashMap<>();
+    final Int2ObjectHashMap<Currency> byId = new Int2ObjectHashMap<>();
     final LedgerReplica ledger;
 
     /** Changes with the definition of any instrument, and with the {@link MarkChannel.State#terms} of any derivative. */
@@ -49,6 +50,8 @@ final class MoneyModel implements LedgerListener {
     private final List<EventRow> marginRows = new ArrayList<>();
 
     private final MarketModel model;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final TransferBookedDecoder transfer = new TransferBookedDecoder();
     private final IntArrayQueue changedAccounts = new IntArrayQueue();
     private final IntArrayQueue changedAssets = new IntArrayQueue();
     private final IntArrayQueue tradedAssets = new IntArrayQueue();
@@ -104,12 +107,8 @@ final class MoneyModel implements LedgerListener {
         return new Clearing(terms, byId.get(terms.quoteAssetId()), byId.get(terms.baseAssetId()));
     }
 
-    /** Takes a row of one of the tables about accounts. */
+    /** Takes a row of one of the tables about accounts, except for a transfer. */
     void onRow(EventRow row) {
-        if (row.table() == ExportTable.TRANSFERS) {
-            TransferEnd.of(row).forEach(end -> onTransfer(row, end));
-            return;
-        }
         int accountId = row.get(Id.ACCOUNT_ID);
         if (accountId == Contract.HOUSE) {
             return;
@@ -141,26 +140,6 @@ final class MoneyModel implements LedgerListener {
         marginRows.add(row);
     }
 
-    private void onPayment(Holdings account, EventRow row, long received) {
-        TransferKind kind = TransferKind.valueOf(row.get(Text.KIND));
-        switch (kind) {
-            case SETTLEMENT, FUNDING -> account.payments(model.assetOf(row)).onSettlement(received);
-            case FEE, REBATE, BUST, CLOSE_OUT, REFUND -> {
-                Asset asset = model.assetOf(row);
-                if (asset.isDerivative()) {
-                    account.payments(asset).onFee(-received);
-                }
-                if (kind == TransferKind.REFUND) {
-                    marginRows.add(row);
-                }
-            }
-            case DEBT -> account.onRepayment(row.get(Id.ASSET_ID), -received);
-            default -> {
-                // It belongs to no position in a derivative.
-            }
-        }
-    }
-
     private void publishMarginEvents() {
         Map<Long, EventRow> refunds = MarginEvent.refunds(marginRows);
         for (EventRow row : marginRows) {
@@ -176,12 +155,40 @@ final class MoneyModel implements LedgerListener {
         marginRows.clear();
     }
 
-    private void onTransfer(EventRow row, TransferEnd end) {
-        if (end.is(LedgerAccount.CASH)) {
-            holdings(end.accountId()).onTransfer(byId.get(row.get(Id.ASSET_ID)), row.seq());
-            onPayment(holdings(end.accountId()), row, end.change());
-        } else if (end.is(LedgerAccount.OUTSIDE)) {
-            totals.put(row.get(Id.ASSET_ID), -end.balance());
+    /** Most events of a cleared market are transfers, so only a refund has a row. */
+    void onTransfer(PendingEvent event) {
+        transfer.wrapAndApplyHeader(event.buffer, event.offset, header);
+        onEnd(event, transfer.fromLedger(), transfer.fromAccountId(), -transfer.amount(), transfer.fromBalance());
+        onEnd(event, transfer.toLedger(), transfer.toAccountId(), transfer.amount(), transfer.toBalance());
+    }
+
+    private void onEnd(PendingEvent event, LedgerAccount kind, int accountId, long change, long balance) {
+        if (kind == LedgerAccount.CASH) {
+            Holdings account = holdings(accountId);
+            account.onTransfer(byId.get(transfer.assetId()), event.seq);
+            onPayment(account, event.row, change);
+        } else if (kind == LedgerAccount.OUTSIDE) {
+            totals.put(transfer.assetId(), -balance);
+        }
+    }
+
+    private void onPayment(Holdings account, EventRow refund, long received) {
+        switch (transfer.transferKind()) {
+            case SETTLEMENT, FUNDING ->
+                account.payments(model.assetOf(transfer.instrumentId())).onSettlement(received);
+            case FEE, REBATE, BUST, CLOSE_OUT, REFUND -> {
+                Asset asset = model.assetOf(transfer.instrumentId());
+                if (asset.isDerivative()) {
+                    account.payments(asset).onFee(-received);
+                }
+                if (refund != null) {
+                    marginRows.add(refund);
+                }
+            }
+            case DEBT -> account.onRepayment(transfer.assetId(), -received);
+            default -> {
+                // It belongs to no position in a derivative.
+            }
         }
     }
 

@@ -10,7 +10,11 @@ import org.tallystick.archive.table.EventRow;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.market.KeptEvent;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
+import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.schema.Names;
+import org.tallystick.codecs.schema.OrderView;
+import org.tallystick.codecs.types.TransferKind;
 
 /** Holds the events of a transaction until it is whole, so that no reader of the market sees a part of one. */
 final class PendingEvents implements EventHandler {
@@ -19,17 +23,18 @@ final class PendingEvents implements EventHandler {
         void take(EventRow row, int templateId, DirectBuffer buffer, int offset);
     }
 
-    private record Held(EventRow row, int topic, int templateId, int offset, int length) {}
-
-    /** A larger buffer is freed after its transaction. Only a sweep of a whole book needs one. */
-    private static final int MOST_KEPT_BYTES = 16 << 20;
+    /** The memory of a larger transaction is freed after it. Only a sweep of a whole book or a settlement cycle needs more. */
+    private static final int MOST_KEPT_BYTES = 1 << 20;
 
     private final EventRows rows;
     private final UnsafeBuffer firstFrame = new UnsafeBuffer(new byte[FrameHeaderDecoder.BLOCK_LENGTH]);
     private final FrameHeaderDecoder begin = new FrameHeaderDecoder()
             .wrap(firstFrame, 0, FrameHeaderDecoder.BLOCK_LENGTH, FrameHeaderDecoder.SCHEMA_VERSION);
     private ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
-    private final List<Held> events = new ArrayList<>();
+    private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
+    private final TransferBookedDecoder transfer = new TransferBookedDecoder();
+    private List<PendingEvent> events = new ArrayList<>();
+    private int count;
     private int end;
     private boolean isWhole;
 
@@ -50,9 +55,24 @@ final class PendingEvents implements EventHandler {
 
     @Override
     public void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
-        events.add(new Held(rows.of(seq, templateId, buffer, offset, length), topic, templateId, end, length));
+        if (count == events.size()) {
+            events.add(new PendingEvent(begin, bytes));
+        }
+        PendingEvent event = events.get(count++);
+        event.seq = seq;
+        event.topic = topic;
+        event.templateId = templateId;
+        event.offset = end;
+        event.length = length;
+        event.row = needsRow(templateId, buffer, offset) ? rows.of(seq, templateId, buffer, offset, length) : null;
         bytes.putBytes(end, buffer, offset, length);
         end += length;
+    }
+
+    private boolean needsRow(int templateId, DirectBuffer buffer, int offset) {
+        return templateId == TransferBookedDecoder.TEMPLATE_ID
+                ? transfer.wrapAndApplyHeader(buffer, offset, messageHeader).transferKind() == TransferKind.REFUND
+                : !OrderView.isIn(templateId);
     }
 
     @Override
@@ -64,39 +84,59 @@ final class PendingEvents implements EventHandler {
         return isWhole;
     }
 
-    EventRow last() {
-        return events.get(events.size() - 1).row;
+    /** The number of the last event. */
+    long lastSeq() {
+        return events.get(count - 1).seq;
     }
 
+    long timeNs() {
+        return begin.engineTime();
+    }
+
+    /** Passes the events that have rows. */
     void forEach(Taker taker) {
-        events.forEach(event -> taker.take(event.row, event.templateId, bytes, event.offset));
+        for (int i = 0; i < count; i++) {
+            PendingEvent event = events.get(i);
+            if (event.row != null) {
+                taker.take(event.row, event.templateId, bytes, event.offset);
+            }
+        }
     }
 
     /** Gives the transaction to a feed; the header is that of its last frame. */
     void tell(EventHandler feed, FrameHeaderDecoder commit) {
         feed.onBegin(begin);
-        for (Held event : events) {
-            feed.onEvent(event.row.seq(), event.topic, event.templateId, bytes, event.offset, event.length);
+        for (int i = 0; i < count; i++) {
+            PendingEvent event = events.get(i);
+            feed.onEvent(event.seq, event.topic, event.templateId, bytes, event.offset, event.length);
         }
         feed.onCommit(commit);
     }
 
     /** The row of one event, outside any transaction. */
-    EventRow rowOf(KeptEvent event) {
-        event.tell(this);
+    EventRow rowOf(KeptEvent kept) {
+        kept.tell(this);
+        PendingEvent event = events.get(0);
+        count = 0;
         end = 0;
-        return events.remove(0).row;
+        return event.row == null ? rows.of(event.seq, event.templateId, bytes, 0, event.length) : event.row;
     }
 
     void moveTo(MarketModel model) {
         // An asset is whole only with the terms of clearing that follow its definition.
-        forEach(model::define);
-        forEach(model::onEvent);
-        model.onCommit(last());
-        events.clear();
+        for (int i = 0; i < count; i++) {
+            PendingEvent event = events.get(i);
+            model.define(event.row, event.templateId, bytes, event.offset);
+        }
+        for (int i = 0; i < count; i++) {
+            model.onEvent(events.get(i));
+        }
+        model.onCommit(events.get(count - 1));
         if (end > MOST_KEPT_BYTES) {
             bytes = new ExpandableArrayBuffer();
+            events = new ArrayList<>();
         }
+        count = 0;
         end = 0;
         isWhole = false;
     }

@@ -25,28 +25,8 @@ import org.tallystick.codecs.types.TraderStatus;
 final class Portfolio {
     private static final int MAX_IN_SNAPSHOT = 50_000;
 
-    private static final Format<Report> REPORT = new Format<>(
-            (out, report) -> out.numbers(report.channelSeq)
-                    .one(report.event, Format.ROW)
-                    .one(report.order, Format.ORDER)
-                    .one(report.alert, Format.ALERT),
-            in -> new Report(in.number(), in.one(Format.ROW), in.one(Format.ORDER), in.one(Format.ALERT)));
-
-    /** An event of an order or of an alert; the other is null. */
-    private record Report(long channelSeq, EventRow event, OrderInfo order, AlertInfo alert) {
-        ObjectNode json() {
-            ObjectNode json = Sparse.at(event).put("reportSeq", channelSeq);
-            if (order == null) {
-                return json.put("event", "ALERT_" + alert.status()).set("alert", alert.json());
-            }
-            json.put("event", OrderInfo.eventName(event)).set("order", order.json());
-            return order.fill() == null ? json : json.set("fill", order.fill().json());
-        }
-    }
-
-    /** In the order of acceptance, which is that of their ids. */
-    final Map<Long, OrderInfo> open = new LinkedHashMap<>();
-
+    final int id;
+    final OpenOrders open = new OpenOrders();
     final TreeMap<Long, AlertInfo> alerts = new TreeMap<>();
     final ItemChannel<Report> reports;
     final TradeChannel<OwnFill> fills;
@@ -80,6 +60,7 @@ final class Portfolio {
             Recent.Room mmpRoom,
             RecentTrades recent) {
         this.definition = definition;
+        id = definition.get(Id.PARTICIPANT_ID);
         onRoles(definition);
         holdings = new Accounts(replica);
         marginEvents = new ItemChannel<>(
@@ -131,12 +112,7 @@ final class Portfolio {
 
     Party party() {
         if (party == null) {
-            party = new Party(
-                    definition.get(Id.PARTICIPANT_ID),
-                    definition.get(Text.NAME),
-                    roles,
-                    represented,
-                    List.copyOf(accounts));
+            party = new Party(id, definition.get(Text.NAME), roles, represented, List.copyOf(accounts));
         }
         return party;
     }
@@ -146,19 +122,15 @@ final class Portfolio {
         party = null;
     }
 
-    void onOrder(OrderInfo order) {
-        if (order.isLive()) {
-            open.put(order.orderId(), order);
-        } else {
-            open.remove(order.orderId());
-        }
-        reports.items.add(new Report(++channelSeq, order.last(), order, null));
-        OwnFill fill = order.fill();
-        if (fill != null) {
-            fills.items.add(fill);
-            if (!fill.asset().isDerivative()) {
-                holdings.of(fill.accountId()).onFill(fill);
-            }
+    /** Takes an order after each of its events. */
+    void report(OrderInfo order) {
+        reports.items.add(new Report(++channelSeq, order, null));
+    }
+
+    void onFill(OwnFill fill) {
+        fills.items.add(fill);
+        if (!fill.asset().isDerivative()) {
+            holdings.of(fill.accountId()).onFill(fill);
         }
     }
 
@@ -205,7 +177,7 @@ final class Portfolio {
         blocks.statuses.forEach(
                 (owner, status) -> out.numbers(owner.participantId(), owner.accountId(), owner.sessionId())
                         .one(status.name(), Format.TEXT));
-        reports.items.save(out, REPORT);
+        reports.items.save(out, Report.FORMAT);
         fills.save(out, Format.FILL);
         marginEvents.items.save(out, MarginEvent.FORMAT);
         holdings.save(out);
@@ -218,7 +190,7 @@ final class Portfolio {
         for (int left = in.integer(); left > 0; left--) {
             blocks.statuses.put(new Owner(in.integer(), in.integer(), in.integer()), TraderStatus.valueOf(in.text()));
         }
-        reports.items.load(in, REPORT);
+        reports.items.load(in, Report.FORMAT);
         fills.load(in, Format.FILL);
         marginEvents.items.load(in, MarginEvent.FORMAT);
         holdings.load(in);
@@ -230,18 +202,18 @@ final class Portfolio {
         } else {
             alerts.remove(alert.alertId());
         }
-        reports.items.add(new Report(++channelSeq, alert.event(), null, alert));
+        reports.items.add(new Report(++channelSeq, null, alert));
     }
 
     private final class Reports extends ItemChannel<Report> {
         Reports(Recent.Room room) {
-            super("reports", new Recent<>(room, IN_SNAPSHOT, report -> report.event.seq()), Report::json);
+            super("reports", new Recent<>(room, IN_SNAPSHOT, Report.LAYOUT), Report::json);
         }
 
         @Override
         public void snapshot(ObjectNode message) {
             // Each order becomes JSON only while it is written: a tree of all would take ten times their text.
-            message.putPOJO("orders", List.copyOf(open.values()));
+            message.putPOJO("orders", open.first(Integer.MAX_VALUE, order -> true));
             ArrayNode waiting = message.put("reportSeq", channelSeq).putArray("alerts");
             alerts.values().forEach(alert -> waiting.add(alert.json()));
         }

@@ -31,6 +31,27 @@ final class PublicBook {
                 in -> new Entry(in.number(), in.number(), Side.get((byte) in.number()), in.number(), in.number()));
     }
 
+    private static final class EntryLayout implements ItemRing.Layout<Entry> {
+        @Override
+        public int width() {
+            return 4;
+        }
+
+        @Override
+        public Object pack(Entry entry, long[] numbers, int at) {
+            numbers[at] = entry.seq;
+            numbers[at + 1] = entry.id;
+            numbers[at + 2] = entry.price;
+            numbers[at + 3] = entry.quantity;
+            return entry.side;
+        }
+
+        @Override
+        public Entry unpack(Object side, long[] numbers, int at) {
+            return new Entry(numbers[at], numbers[at + 1], (Side) side, numbers[at + 2], numbers[at + 3]);
+        }
+    }
+
     final Channel byLevel = new ByLevel();
     final Channel byOrder = new ByOrder();
     private final Asset asset;
@@ -43,7 +64,7 @@ final class PublicBook {
     PublicBook(Asset asset, ReplicaBook book, Recent.Room room, LongFunction<OrderInfo> orders) {
         this.asset = asset;
         this.book = book;
-        this.changes = new Recent<>(room, 0, Entry::seq);
+        this.changes = new Recent<>(room, 0, new EntryLayout());
         this.orders = orders;
     }
 

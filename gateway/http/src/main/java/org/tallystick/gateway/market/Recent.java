@@ -2,7 +2,6 @@ package org.tallystick.gateway.market;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -44,7 +43,7 @@ final class Recent<T> {
         private void limitHeld() {
             if (held > mostHeld) {
                 Recent<?> largest = Collections.max(read, Comparator.comparingInt(list -> list.held));
-                largest.neededAfterSeq = largest.seqs[largest.first + largest.held / 8];
+                largest.neededAfterSeq = largest.items.seqAt(largest.held / 8);
                 largest.trim();
             }
         }
@@ -72,13 +71,8 @@ final class Recent<T> {
 
     private final Room room;
     private final int alwaysKept;
-    private final ToLongFunction<T> seqOf;
-    private List<T> items = new ArrayList<>();
-    // Beside the items, so that dropping an old one does not fetch it into the cache.
-    private long[] seqs = {};
-    private int first;
+    private final ItemRing<T> items;
     private int inRoom;
-    private long droppedSeq;
     private long lastSeq;
     private boolean isRetired;
 
@@ -90,18 +84,17 @@ final class Recent<T> {
     private boolean isRead;
 
     Recent(Room room, int alwaysKept, ToLongFunction<T> seqOf) {
+        this(room, alwaysKept, new ItemRing.Whole<>(seqOf));
+    }
+
+    Recent(Room room, int alwaysKept, ItemRing.Layout<T> layout) {
         this.room = room;
         this.alwaysKept = alwaysKept;
-        this.seqOf = seqOf;
+        items = new ItemRing<>(layout);
     }
 
     void add(T item) {
-        if (items.size() == seqs.length) {
-            seqs = Arrays.copyOf(seqs, 2 * seqs.length + 1);
-        }
-        lastSeq = seqOf.applyAsLong(item);
-        seqs[items.size()] = lastSeq;
-        items.add(item);
+        lastSeq = items.add(item);
         inRoom++;
         room.owners.add(this);
         if (room.owners.size() > room.capacity) {
@@ -129,7 +122,7 @@ final class Recent<T> {
     }
 
     private long oldestInRoom() {
-        return seqs[items.size() - inRoom];
+        return items.seqAt(items.size() - inRoom);
     }
 
     /** Its instrument or participant has ended. Readers may still take its last items, but it is not saved. */
@@ -142,86 +135,63 @@ final class Recent<T> {
         trim();
     }
 
-    private int firstNotHeld() {
-        return Math.max(first, items.size() - Math.max(inRoom, alwaysKept));
-    }
-
     private void trim() {
-        int end = firstNotHeld();
-        while (first < end && seqs[first] <= neededAfterSeq) {
-            droppedSeq = seqs[first];
-            items.set(first++, null);
+        int surplus = Math.max(0, items.size() - Math.max(inRoom, alwaysKept));
+        while (surplus > 0 && (neededAfterSeq == Long.MAX_VALUE || items.seqAt(0) <= neededAfterSeq)) {
+            items.removeOldest();
+            surplus--;
         }
-        room.held += end - first - held;
-        held = end - first;
-        if (first > items.size() / 2) {
-            seqs = Arrays.copyOfRange(seqs, first, items.size());
-            items = new ArrayList<>(items.subList(first, items.size()));
-            first = 0;
-        }
+        room.held += surplus - held;
+        held = surplus;
     }
 
     /** Says that it lacks the items up to an event. */
     void beginAfter(long seq) {
-        droppedSeq = seq;
+        items.removedSeq(seq);
         lastSeq = seq;
     }
 
     void save(Capture out, Format<T> format) {
-        int from = first + held;
         out.name(this)
-                .numbers(inRoom, held == 0 ? droppedSeq : seqs[from - 1], lastSeq)
-                .all(items.subList(from, items.size()), format);
+                .numbers(inRoom, held == 0 ? items.removedSeq() : items.seqAt(held - 1), lastSeq)
+                .copied(items.copyFrom(held), format);
     }
 
     void load(StateInput in, Format<T> format) {
         in.name(this);
         inRoom = in.integer();
-        droppedSeq = in.number();
+        items.removedSeq(in.number());
         lastSeq = in.number();
-        items = in.all(format);
-        seqs = items.stream().mapToLong(seqOf).toArray();
+        in.all(format).forEach(items::add);
     }
 
     long lastSeq() {
         return lastSeq;
     }
 
-    long seqOf(T item) {
-        return seqOf.applyAsLong(item);
+    /** The event of the last of so many items after an event. */
+    long seqAfter(long seq, int count) {
+        return count == 0 ? seq : items.seqAt(items.indexAfter(seq) + count - 1);
     }
 
     boolean hasAllAfter(long seq) {
-        return seq >= droppedSeq;
+        return seq >= items.removedSeq();
     }
 
     /** A view of the items that are kept however full the room is. */
     List<T> newest() {
-        return items.subList(Math.max(first, items.size() - alwaysKept), items.size());
+        return items.between(Math.max(0, items.size() - alwaysKept), items.size());
     }
 
     /** A view of about so many items after an event; items of one event stay together. */
     List<T> after(long seq, int most) {
-        int from = indexAfter(seq);
-        return items.subList(from, items.size() - from <= most ? items.size() : indexAfter(seqs[from + most - 1]));
-    }
-
-    private int indexAfter(long seq) {
-        int low = first;
-        int high = items.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (seqs[middle] <= seq) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        int from = items.indexAfter(seq);
+        return items.between(
+                from, items.size() - from <= most ? items.size() : items.indexAfter(items.seqAt(from + most - 1)));
     }
 
     /** A view of all that it keeps. */
     List<T> kept() {
-        return items.subList(first, items.size());
+        return items.between(0, items.size());
     }
 }

@@ -157,7 +157,7 @@ public final class RecordedDay implements AutoCloseable {
     }
 
     private long nextNs() {
-        return resets.timeOf(next.last().seq(), next.last().timeNs());
+        return resets.timeOf(next.lastSeq(), next.timeNs());
     }
 
     private boolean hasNext(long untilNs) {
