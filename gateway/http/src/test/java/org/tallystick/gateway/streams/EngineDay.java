@@ -54,8 +54,9 @@ final class EngineDay {
             }) {
                 @Override
                 public void onReply(long connectionId, DirectBuffer buffer, int offset, int length) {
-                    if (new MessageHeaderDecoder().wrap(buffer, offset).templateId()
-                            != AlreadyAppliedDecoder.TEMPLATE_ID) {
+                    if (connectionId == CONNECTION
+                            && new MessageHeaderDecoder().wrap(buffer, offset).templateId()
+                                    != AlreadyAppliedDecoder.TEMPLATE_ID) {
                         super.onReply(connectionId, buffer, offset, length);
                     }
                 }
