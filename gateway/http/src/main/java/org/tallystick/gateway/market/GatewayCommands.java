@@ -39,12 +39,13 @@ public final class GatewayCommands {
         participantsBySession.remove(sessionId);
     }
 
-    /** Returns whether the step has an order, and the order's owner has caused the step through an HTTP gateway. */
+    boolean has(int sessionId) {
+        return participantsBySession.containsKey(sessionId);
+    }
+
+    /** Takes a step that a gateway's session has caused. Returns whether the step has an order of that session's participant. */
     boolean onStep(RecentSteps.Step step, int causeSessionId) {
         int sender = participantsBySession.get(causeSessionId);
-        if (sender == NOBODY) {
-            return false;
-        }
         steps.add(sender, new Kept(step, step.firstSeq() != lastFirstSeq));
         lastFirstSeq = step.firstSeq();
         return step.order() != null && step.order().participantId() == sender;

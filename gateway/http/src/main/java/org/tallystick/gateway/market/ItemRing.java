@@ -14,14 +14,20 @@ final class ItemRing<T> {
     private static final long[] NO_NUMBERS = {};
     private static final Object[] NO_REFERENCES = {};
 
-    /** How an item is stored. The first of its numbers is that of its event. */
+    /** Takes an item as a reference, the number of its event, and three more numbers, of which its layout may use fewer. */
+    @FunctionalInterface
+    interface Sink {
+        void add(Object reference, long seq, long second, long third, long fourth);
+    }
+
+    /** How an item is stored. A frequent caller packs its items itself, so that the compiler need not make objects of them. */
     interface Layout<T> {
-        /** {@return the count of an item's numbers} */
+        /** {@return how many numbers an item has: 1, 2 or 4} */
         int width();
 
-        /** {@return the reference to keep} Writes the numbers from an index on. */
-        Object pack(T item, long[] numbers, int at);
+        void pack(T item, Sink sink);
 
+        /** {@return the item whose numbers begin at an index} */
         T unpack(Object reference, long[] numbers, int at);
     }
 
@@ -33,9 +39,8 @@ final class ItemRing<T> {
         }
 
         @Override
-        public Object pack(T item, long[] numbers, int at) {
-            numbers[at] = seqOf.applyAsLong(item);
-            return item;
+        public void pack(T item, Sink sink) {
+            sink.add(item, seqOf.applyAsLong(item), 0, 0, 0);
         }
 
         @Override
@@ -45,7 +50,7 @@ final class ItemRing<T> {
         }
     }
 
-    private final Layout<T> layout;
+    final Layout<T> layout;
     private final int width;
     private long[] numbers = NO_NUMBERS;
 
@@ -68,16 +73,24 @@ final class ItemRing<T> {
         return size;
     }
 
-    /** Returns the number of the item's event. */
-    long add(T item) {
+    /** See {@link Sink}. */
+    void add(Object reference, long seq, long second, long third, long fourth) {
         if (size == references.length) {
             resize(Math.max(1, 2 * size));
         } else if (size == references.length - 1) {
             removedSeq(removedSeq());
         }
         int slot = slotOf(size++);
-        references[slot] = layout.pack(item, numbers, slot * width);
-        return numbers[slot * width];
+        int at = slot * width;
+        references[slot] = reference;
+        numbers[at] = seq;
+        if (width > 1) {
+            numbers[at + 1] = second;
+        }
+        if (width > 2) {
+            numbers[at + 2] = third;
+            numbers[at + 3] = fourth;
+        }
     }
 
     void removeOldest() {

@@ -213,7 +213,7 @@ final class MarketModel {
             }
         }
         if (steps.lastSeq() < row.seq()) {
-            steps.add(new RecentSteps.Step(row, null, seq + 1), row.get(Id.CAUSE_SESSION_ID));
+            steps.add(row, null, seq + 1, row.get(Id.CAUSE_SESSION_ID));
         }
     }
 

@@ -109,7 +109,7 @@ final class OrderModel {
                 owner.open.remove(known);
             }
         }
-        known.isOfGateway |= model.steps.add(new RecentSteps.Step(null, order, model.seq + 1), causeSessionId);
+        known.isOfGateway |= model.steps.add(null, order, model.seq + 1, causeSessionId);
     }
 
     /** Tells the public books what the transaction's orders display at its end. */

@@ -124,7 +124,7 @@ final class Portfolio {
 
     /** Takes an order after each of its events. */
     void report(OrderInfo order) {
-        reports.items.add(new Report(++channelSeq, order, null));
+        Report.LAYOUT.pack(new Report(++channelSeq, order, null), reports.items);
     }
 
     void onFill(OwnFill fill) {

@@ -23,6 +23,7 @@ final class PublicBook {
     private static final int CHECKED_LEVELS = 10;
     private static final int MAX_IN_SNAPSHOT = 200_000;
     private static final List<Side> SIDES = List.of(Side.BUY, Side.SELL);
+    private static final EntryLayout LAYOUT = new EntryLayout();
 
     /** What an order displays after the transaction that ended with {@code seq}. */
     record Entry(long seq, long id, Side side, long price, long quantity) {
@@ -38,12 +39,8 @@ final class PublicBook {
         }
 
         @Override
-        public Object pack(Entry entry, long[] numbers, int at) {
-            numbers[at] = entry.seq;
-            numbers[at + 1] = entry.id;
-            numbers[at + 2] = entry.price;
-            numbers[at + 3] = entry.quantity;
-            return entry.side;
+        public void pack(Entry entry, ItemRing.Sink sink) {
+            sink.add(entry.side, entry.seq, entry.id, entry.price, entry.quantity);
         }
 
         @Override
@@ -64,7 +61,7 @@ final class PublicBook {
     PublicBook(Asset asset, ReplicaBook book, Recent.Room room, LongFunction<OrderInfo> orders) {
         this.asset = asset;
         this.book = book;
-        this.changes = new Recent<>(room, 0, new EntryLayout());
+        this.changes = new Recent<>(room, 0, LAYOUT);
         this.orders = orders;
     }
 
@@ -72,12 +69,12 @@ final class PublicBook {
     void change(Entry before, Entry after, long seq, long timeNs) {
         boolean isSame = before != null && after != null && before.id == after.id;
         if (before != null && !isSame) {
-            changes.add(new Entry(seq, before.id, before.side, before.price, 0));
+            LAYOUT.pack(new Entry(seq, before.id, before.side, before.price, 0), changes);
             changedNs = timeNs;
             entries--;
         }
         if (after != null && !(isSame && before.quantity == after.quantity)) {
-            changes.add(after);
+            LAYOUT.pack(after, changes);
             changedNs = timeNs;
             entries += isSame ? 0 : 1;
         }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /** The recent items of one channel, by the numbers of their events. Many of these share one {@link Room}. */
-final class Recent<T> {
+final class Recent<T> implements ItemRing.Sink {
     /** Room for so many items; the oldest item of all goes first. */
     static final class Room {
         private static final Format<Object> OWNER = Format.known(Object.class);
@@ -94,7 +94,13 @@ final class Recent<T> {
     }
 
     void add(T item) {
-        lastSeq = items.add(item);
+        items.layout.pack(item, this);
+    }
+
+    @Override
+    public void add(Object reference, long seq, long second, long third, long fourth) {
+        items.add(reference, seq, second, third, fourth);
+        lastSeq = seq;
         inRoom++;
         room.owners.add(this);
         if (room.owners.size() > room.capacity) {
@@ -162,7 +168,7 @@ final class Recent<T> {
         inRoom = in.integer();
         items.removedSeq(in.number());
         lastSeq = in.number();
-        in.all(format).forEach(items::add);
+        in.all(format).forEach(item -> items.layout.pack(item, items::add));
     }
 
     long lastSeq() {

@@ -5,6 +5,8 @@ import org.tallystick.archive.table.EventRow;
 
 /** The events of the recent transactions, from which the answers to commands are made. */
 final class RecentSteps {
+    private static final StepLayout LAYOUT = new StepLayout();
+
     /** An event with the first of its transaction. It has either an order as the event left it, or the row of another event. */
     record Step(EventRow other, OrderInfo order, long firstSeq) {
         private static final Format<Step> FORMAT = new Format<>(
@@ -29,10 +31,8 @@ final class RecentSteps {
         }
 
         @Override
-        public Object pack(Step step, long[] numbers, int at) {
-            numbers[at] = step.seq();
-            numbers[at + 1] = step.firstSeq;
-            return step.order == null ? step.other : step.order;
+        public void pack(Step step, ItemRing.Sink sink) {
+            sink.add(step.order == null ? step.other : step.order, step.seq(), step.firstSeq, 0, 0);
         }
 
         @Override
@@ -47,14 +47,14 @@ final class RecentSteps {
     private final Recent<Step> steps;
 
     RecentSteps(Recent.Room room, int keptOfGateways) {
-        steps = new Recent<>(room, 0, new StepLayout());
+        steps = new Recent<>(room, 0, LAYOUT);
         ofGateways = new GatewayCommands(keptOfGateways);
     }
 
-    /** Returns what {@link GatewayCommands#onStep} does. */
-    boolean add(Step step, int causeSessionId) {
-        steps.add(step);
-        return ofGateways.onStep(step, causeSessionId);
+    /** Takes the parts of a {@link Step}, and returns what {@link GatewayCommands#onStep} does. */
+    boolean add(EventRow other, OrderInfo order, long firstSeq, int causeSessionId) {
+        LAYOUT.pack(new Step(other, order, firstSeq), steps);
+        return ofGateways.has(causeSessionId) && ofGateways.onStep(new Step(other, order, firstSeq), causeSessionId);
     }
 
     long lastSeq() {

@@ -24,10 +24,12 @@ record Report(long channelSeq, OrderInfo order, AlertInfo alert) {
         }
 
         @Override
-        public Object pack(Report report, long[] numbers, int at) {
-            numbers[at] = report.order == null ? report.alert.event().seq() : report.order.seq();
-            numbers[at + 1] = report.channelSeq;
-            return report.order == null ? report.alert : report.order;
+        public void pack(Report report, ItemRing.Sink sink) {
+            if (report.order == null) {
+                sink.add(report.alert, report.alert.event().seq(), report.channelSeq, 0, 0);
+            } else {
+                sink.add(report.order, report.order.seq(), report.channelSeq, 0, 0);
+            }
         }
 
         @Override

@@ -20,7 +20,7 @@ final class ItemRingTest {
                 int percentAdded = List.of(50, 75, 25).get((int) (step / 1_000 % 3));
                 if (list.isEmpty() || random.nextInt(100) < percentAdded) {
                     list.add(step);
-                    assertEquals(step, ring.add(step));
+                    ring.layout.pack(step, ring::add);
                 } else {
                     removed = list.remove(0);
                     ring.removeOldest();
