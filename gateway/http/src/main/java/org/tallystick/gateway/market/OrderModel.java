@@ -114,8 +114,7 @@ final class OrderModel {
 
     /** Tells the public books what the transaction's orders display at its end. */
     void onCommit() {
-        for (int i = 0; i < touched.size(); i++) {
-            Known known = touched.get(i);
+        for (Known known : touched) {
             OrderInfo order = known.order;
             ReplicaOrder live = order.isLive() ? replica.order(order.orderId()) : null;
             PublicBook.Entry displayed = live == null || live.standing() != Standing.ACTIVE

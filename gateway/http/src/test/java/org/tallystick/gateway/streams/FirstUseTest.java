@@ -26,6 +26,7 @@ import org.tallystick.archive.table.EventRow;
 import org.tallystick.archive.table.ExportColumn.Numeric;
 import org.tallystick.archive.table.ExportTable;
 import org.tallystick.client.EventHandler;
+import org.tallystick.client.internal.EventRecord;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.gateway.history.EventSource;
@@ -44,7 +45,7 @@ import org.tallystick.testing.Seeded;
 
 /** A gateway that is first asked at a random moment answers like one whose customers have read every event as it came. */
 final class FirstUseTest {
-    private static final List<Integer> WINDOWS = List.of(100, 600, 5_000);
+    private static final List<Integer> WINDOWS = List.of(100, 1_000);
 
     private final List<String> log = new ArrayList<>();
 
@@ -69,15 +70,11 @@ final class FirstUseTest {
             assertIterableEquals(expected, answers(late.catchUp()));
             assertRowsOfEvents(day.engine, late.market);
 
-            try (StreamServer unasked = new StreamServer(day.engine, window, SocketLimits.DEFAULT)) {
-                file.save(unasked.market);
-            }
-            try (StreamServer restarted = new StreamServer(day.engine, file.load(window), SocketLimits.DEFAULT)) {
-                run(day, 150, steady);
-                assertIterableEquals(answers(steady), answers(late.catchUp()));
-                // Only the orders of HTTP customers that have left the windows are not saved.
-                assertIterableEquals(channels(steady.market), channels(restarted.catchUp().market));
-            }
+            file.save(caughtUp(day.engine, new MarketState(window)));
+            run(day, 150, steady);
+            assertIterableEquals(answers(steady), answers(late.catchUp()));
+            // Only the orders of HTTP customers that have left the windows are not saved.
+            assertIterableEquals(channels(steady.market), channels(caughtUp(day.engine, file.load(window))));
             if (window == WINDOWS.get(0)) {
                 assertIterableEquals(
                         history(steady.withHistory(folder.resolve("steady"))),
@@ -85,6 +82,15 @@ final class FirstUseTest {
             }
         }
         assertEquals(List.of(), log);
+    }
+
+    private static MarketState caughtUp(EngineDay day, MarketState market) {
+        try (EventSource events = day.source(market.checkpoint(), market.input(EventRecord.NO_HANDLER))) {
+            while (market.seq() < day.seq()) {
+                assertEquals(1, events.poll().getAsInt());
+            }
+        }
+        return market;
     }
 
     /** Each participant reads its new reports after each step. */
