@@ -16,7 +16,7 @@ import org.tallystick.node.storage.RecordedMessages;
 import org.tallystick.node.storage.Recording;
 
 /** Finds what was defined before an event, from the nearest snapshot before it and the events between. */
-final class Definitions {
+public final class Definitions {
     /** Bits {@code 1 << topic} of the topics that definitions belong to. */
     static final long TOPICS = 1L << Topic.ACCOUNTS.value()
             | 1L << Topic.SESSIONS.value()
@@ -49,8 +49,11 @@ final class Definitions {
         }
     }
 
-    /** Number of the first event whose definitions are not in the snapshot that was read. */
-    private static long fromSnapshot(NodeSource node, long seq, Names names) {
+    /**
+     * Learns the names of the nearest sound snapshot before an event. Returns the number of the first event after that snapshot; 1
+     * if there is none.
+     */
+    public static long fromSnapshot(NodeSource node, long seq, Names names) {
         Names oldest = null;
         for (LogEntries.Snapshot snapshot : node.snapshots()) {
             Recording recording = node.recording(snapshot.serviceRecordingId());

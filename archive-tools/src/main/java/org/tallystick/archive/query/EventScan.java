@@ -3,23 +3,21 @@ package org.tallystick.archive.query;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.source.EventReader;
+import org.tallystick.archive.source.EventSkim;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
 import org.tallystick.archive.source.Text;
 import org.tallystick.client.EventHandler;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.schema.Names;
-import org.tallystick.codecs.types.Topic;
 import org.tallystick.node.storage.StorageException;
 
-/** Shows all recorded events of some topics to a visitor, which copies those that it wants to keep. */
+/** Shows recorded events to a visitor, which copies those that it wants to keep. Learns the names that they define. */
 final class EventScan implements EventHandler {
     private static final int MAX_FOUND = 2_000_000;
     private static final int FRAMES_A_LOOK = 1 << 10;
-    private static final long DEFINITIONS =
-            1L << Topic.INSTRUMENTS.value() | 1L << Topic.ACCOUNTS.value() | 1L << Topic.SESSIONS.value();
 
-    final Names names = new Names();
+    final Names names;
 
     /** What ended the reading before the end of the stream; null where nothing did. */
     String damage;
@@ -30,32 +28,43 @@ final class EventScan implements EventHandler {
     /** Of the event's SBE header. */
     int offset;
 
+    private final EventSkim.Filter filter;
     private final Consumer<EventScan> visitor;
     private FrameHeaderDecoder header;
     private long seq;
     private int length;
     private int found;
 
-    private EventScan(Consumer<EventScan> visitor) {
+    /** The visitor gets the events that pass the filter. It may change what the filter lets pass after them. */
+    EventScan(Names names, EventSkim.Filter filter, Consumer<EventScan> visitor) {
+        this.names = names;
+        this.filter = filter;
         this.visitor = visitor;
     }
 
-    /** Reads events of topics, given as bits {@code 1 << topic}; the visitor is called for definitions, too. */
+    /** Reads all events of some topics, given as bits {@code 1 << topic}. */
     static EventScan of(NodeSource node, long topics, Consumer<EventScan> visitor, JobProgress progress) {
-        EventScan scan = new EventScan(visitor);
-        try (EventReader reader = new EventReader(node, scan).topics(topics | DEFINITIONS)) {
-            reader.seekEnd();
-            long total = reader.nextSeq();
-            reader.seekSeq(1);
+        return new EventScan(new Names(), (topic, template, bytes, at) -> (topics & 1L << topic) != 0, visitor)
+                .read(node, EventSkim.eventsOf(node).startPosition(), Long.MAX_VALUE, progress);
+    }
+
+    /** Reads from the begin of a term or of the recording up to a position, {@link Long#MAX_VALUE} for the end. */
+    EventScan read(NodeSource node, long from, long limit, JobProgress progress) {
+        try (EventSkim skim = new EventSkim(node, from, limit, this::mayNeed, this)) {
+            long total = EventReader.end(node).nextSeq();
             int frames = 0;
-            while (reader.next()) {
+            while (skim.next()) {
                 if (++frames % FRAMES_A_LOOK == 0) {
-                    progress.onProgress("searching", "events", reader.nextSeq(), total);
+                    progress.onProgress("searching", "events", skim.nextSeq(), total);
                 }
             }
-            scan.damage = reader.damage();
+            damage = skim.damage();
         }
-        return scan;
+        return this;
+    }
+
+    private boolean mayNeed(int topic, int template, DirectBuffer bytes, int at) {
+        return filter.mayNeed(topic, template, bytes, at) || Names.isDefinition(template) || Names.isChange(template);
     }
 
     long logPosition() {
@@ -82,6 +91,8 @@ final class EventScan implements EventHandler {
         offset = at;
         length = eventLength;
         names.learn(template, bytes, at);
-        visitor.accept(this);
+        if (filter.mayNeed(topic, template, bytes, at)) {
+            visitor.accept(this);
+        }
     }
 }

@@ -3,10 +3,12 @@ package org.tallystick.archive.query;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Objects;
+import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.MessageLines;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.Scale;
@@ -16,6 +18,8 @@ import org.tallystick.codecs.schema.WireSchema;
 
 /** A copy of one event of the stream, from its SBE header on. */
 record FoundEvent(EventPlace at, WireMessage message, DirectBuffer bytes) {
+    private static final Set<FieldKind> NAMED = Set.of(FieldKind.INSTRUMENT, FieldKind.ACCOUNT, FieldKind.SESSION);
+
     /** Copies an event whose SBE header begins at the offset. */
     static FoundEvent of(
             long seq,
@@ -62,6 +66,21 @@ record FoundEvent(EventPlace at, WireMessage message, DirectBuffer bytes) {
         return new BigDecimal(wide("fundingPerLot"), decimals)
                 .add(fraction.stripTrailingZeros())
                 .toPlainString();
+    }
+
+    /** Whether all instruments, accounts and sessions of the event and its cause have a name. */
+    boolean isNamedBy(Names names) {
+        Integer cause = at.causeSessionId();
+        return (cause == null || isKnown(names, FieldKind.SESSION, cause))
+                && message.flatFields().stream()
+                        .filter(field ->
+                                NAMED.contains(field.kind()) && Scale.isThere(field, WireMessage.blockLength(bytes, 0)))
+                        .allMatch(field -> isKnown(
+                                names, field.kind(), (int) field.number(bytes, MessageHeaderDecoder.ENCODED_LENGTH)));
+    }
+
+    private static boolean isKnown(Names names, FieldKind kind, int id) {
+        return id <= 0 || names.of(kind, id).text() != null;
     }
 
     Long instrumentId() {

@@ -1,21 +1,23 @@
 package org.tallystick.archive.query;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.BiPredicate;
-import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.MutableLong;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.tallystick.archive.dump.Definitions;
+import org.tallystick.archive.source.EventReader;
+import org.tallystick.archive.source.EventSkim;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.client.EventHandler;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
-import org.tallystick.codecs.events.OrderChangeRejectedDecoder;
+import org.tallystick.codecs.events.OrderAcceptedDecoder;
 import org.tallystick.codecs.events.OrderRejectedDecoder;
 import org.tallystick.codecs.events.OrderStateDecoder;
-import org.tallystick.codecs.events.TradeBustedDecoder;
-import org.tallystick.codecs.events.TradeDecoder;
 import org.tallystick.codecs.schema.FieldKind;
 import org.tallystick.codecs.schema.MessageLines;
 import org.tallystick.codecs.schema.Names;
@@ -23,24 +25,43 @@ import org.tallystick.codecs.schema.OrderNumber;
 import org.tallystick.codecs.schema.OrderView;
 import org.tallystick.codecs.schema.WireSchema;
 import org.tallystick.codecs.types.OrderTermsDecoder;
-import org.tallystick.codecs.types.Topic;
+import org.tallystick.node.storage.Recording;
 import org.tallystick.node.storage.StorageException;
 
-/** Finds all events of orders, by the exchange's id or by the client's. */
+/**
+ * Finds all events of orders, by the exchange's id or by the client's. Every search goes on to the end of the record, because a bust
+ * or a rejected request may name an order at any time after its end.
+ */
 public record OrderSearch(NodeSource node, JobProgress progress) {
-    private static final long ORDERS = 1L << Topic.ORDERS.value();
-    private static final long TRADES = 1L << Topic.TRADES.value();
+    /** Terms in which a bisection step looks for a new order, before it settles for an earlier begin. */
+    private static final int PROBED_TERMS = 4;
 
-    /** The name is a client order id or a text id. */
-    private record ClientId(int accountId, Object name) {}
+    /** Whether an order has the wanted name. The terms may be null. */
+    @FunctionalInterface
+    private interface NameTest {
+        boolean isNamed(long clOrdId, OrderTermsDecoder terms);
+    }
 
     /** The life of the order with this id of the exchange; a {@link StorageException} if there was none. */
     public OrderLives byOrderId(long orderId) {
-        OrderLives lives = lives(Set.of(orderId), List.of());
-        if (lives.orders().isEmpty()) {
-            throw missing("order " + OrderNumber.text(orderId), lives.damage());
+        Names names = new Names();
+        long namedUpToSeq = Definitions.fromSnapshot(node, Long.MAX_VALUE, names);
+        long from = positionBefore(orderId, namedUpToSeq);
+        OrderEvents events = watch(Set.of(orderId));
+        String damage = collect(events, names, from);
+        List<FoundEvent> found = events.byOrder.get(orderId);
+        if (found.isEmpty()) {
+            throw missing("order " + OrderNumber.text(orderId), damage);
         }
-        return lives;
+        if (from > begin() && !found.stream().allMatch(event -> event.isNamedBy(names))) {
+            // A snapshot lacks what was removed before it.
+            EventScan earlier = new EventScan(new Names(), (topic, template, buffer, offset) -> false, event -> {})
+                    .read(node, begin(), from, progress);
+            earlier.names.add(names);
+            names.add(earlier.names);
+            damage = damage == null ? earlier.damage : damage;
+        }
+        return lives(events, List.of(), names, damage);
     }
 
     /** All orders that had a client order id of an account, which may give it again; null for all accounts. */
@@ -50,49 +71,83 @@ public record OrderSearch(NodeSource node, JobProgress progress) {
 
     /** The same for a text id. */
     public OrderLives byClOrdText(String text, String account) {
+        byte[] padded = Arrays.copyOf(text.getBytes(StandardCharsets.US_ASCII), OrderTermsDecoder.clOrdTextLength());
+        long hash = OrderEvents.hashOfText(new UnsafeBuffer(padded), 0);
         return byName(
                 "the text id " + text,
-                (id, terms) -> terms != null && terms.clOrdText().equals(text),
+                (id, terms) -> terms != null
+                        && OrderEvents.hashOfText(terms) == hash
+                        && terms.clOrdText().equals(text),
                 account);
     }
 
-    private OrderLives byName(String name, BiPredicate<Long, OrderTermsDecoder> isNamed, String account) {
-        Set<Long> ids = new TreeSet<>();
-        List<FoundEvent> rejected = new ArrayList<>();
-        OrderView view = new OrderView();
-        OrderRejectedDecoder refused = new OrderRejectedDecoder();
-        MessageHeaderDecoder header = new MessageHeaderDecoder();
-        EventScan scan = EventScan.of(
-                node,
-                ORDERS,
-                event -> {
-                    OrderStateDecoder order = view.of(event.templateId, event.buffer, event.offset);
-                    if (order != null) {
-                        if (isNamed.test(order.clOrdId(), view.terms(event.templateId, event.buffer, event.offset))
-                                && isOf(event, order.accountId(), account)) {
-                            ids.add(order.orderId());
-                        }
-                    } else if (event.templateId == OrderRejectedDecoder.TEMPLATE_ID) {
-                        refused.wrapAndApplyHeader(event.buffer, event.offset, header);
-                        if (isNamed.test(refused.clOrdId(), refused.terms())
-                                && isOf(event, refused.accountId(), account)) {
-                            rejected.add(event.copy());
-                        }
-                    }
-                },
-                progress);
+    private OrderLives byName(String name, NameTest test, String account) {
+        Names names = new Names();
+        if (begin() > 0) {
+            Definitions.fromSnapshot(node, 1, names);
+        }
+        NamedOrders named = new NamedOrders(test, account);
+        String damage =
+                new EventScan(names, named::mayNeed, named::take).read(node, begin(), Long.MAX_VALUE, progress).damage;
         if (account != null) {
-            scan.names.oneEver(FieldKind.ACCOUNT, account);
+            names.oneEver(FieldKind.ACCOUNT, account);
         }
-        if (ids.isEmpty() && rejected.isEmpty()) {
+        OrderEvents events = named.events;
+        if (events.byOrder.isEmpty() && named.rejected.isEmpty()) {
             String of = account == null ? "" : " of account " + account;
-            throw missing("order with " + name + of, scan.damage);
+            throw missing("order with " + name + of, damage);
         }
-        return lives(ids, rejected);
+        if (named.lacksEarlierEvents) {
+            events = watch(events.byOrder.keySet());
+            damage = collect(events, names, positionBefore(events.byOrder.firstKey(), Long.MAX_VALUE));
+        }
+        return lives(events, named.rejected, names, damage);
     }
 
-    private static boolean isOf(EventScan event, int accountId, String account) {
-        return account == null || event.names.isCalled(FieldKind.ACCOUNT, accountId, account);
+    private long begin() {
+        return EventSkim.eventsOf(node).startPosition();
+    }
+
+    private static OrderEvents watch(Set<Long> orderIds) {
+        OrderEvents events = new OrderEvents();
+        orderIds.forEach(events::watch);
+        return events;
+    }
+
+    /** Returns what ended the reading early, or null. */
+    private String collect(OrderEvents events, Names names, long from) {
+        return new EventScan(names, events::mayNeed, events::take).read(node, from, Long.MAX_VALUE, progress).damage;
+    }
+
+    /** The begin of a term that is neither after an order's entry nor after an event. Order ids rise, also across a restore. */
+    private long positionBefore(long orderId, long seq) {
+        Recording recording = EventSkim.eventsOf(node);
+        long term = EventReader.lastTerm(recording, each -> seq > 1 && beginsBefore(recording, each, orderId, seq));
+        return Math.max(recording.startPosition(), term * recording.termLength());
+    }
+
+    private boolean beginsBefore(Recording recording, long term, long orderId, long seq) {
+        long from = term * recording.termLength();
+        MutableLong firstId = new MutableLong();
+        MutableLong firstSeq = new MutableLong();
+        EventHandler handler = (eventSeq, topic, templateId, buffer, offset, length) -> {
+            if (templateId == OrderAcceptedDecoder.TEMPLATE_ID && firstId.get() == 0) {
+                firstId.set(new OrderView().of(templateId, buffer, offset).orderId());
+                firstSeq.set(eventSeq);
+            }
+        };
+        try (EventSkim skim = new EventSkim(
+                node,
+                from,
+                from + (long) PROBED_TERMS * recording.termLength(),
+                (topic, templateId, buffer, offset) -> templateId == OrderAcceptedDecoder.TEMPLATE_ID,
+                handler)) {
+            boolean hasMore = true;
+            while (hasMore && firstId.get() == 0) {
+                hasMore = skim.next();
+            }
+        }
+        return firstId.get() != 0 && firstId.get() <= orderId && firstSeq.get() <= seq;
     }
 
     private StorageException missing(String what, String damage) {
@@ -100,76 +155,62 @@ public record OrderSearch(NodeSource node, JobProgress progress) {
         return new StorageException(node.name() + " has no " + what + reason);
     }
 
-    private OrderLives lives(Set<Long> ids, List<FoundEvent> rejected) {
-        Collector collector = new Collector(ids);
-        EventScan scan = EventScan.of(node, ORDERS | TRADES, collector::take, progress);
-        Names names = scan.names;
+    private static OrderLives lives(OrderEvents events, List<FoundEvent> rejected, Names names, String damage) {
         MessageLines lines = new MessageLines(WireSchema.events(), names);
-        List<OrderLife> lives = ids.stream()
-                .filter(id -> !collector.events.get(id).isEmpty())
-                .map(id -> OrderLife.of(id, collector.events.get(id), names, lines))
+        List<OrderLife> lives = events.byOrder.entrySet().stream()
+                .filter(order -> !order.getValue().isEmpty())
+                .map(order -> OrderLife.of(order.getKey(), order.getValue(), names, lines))
                 .toList();
         List<OrderLives.Rejected> refusals = rejected.stream()
                 .map(event -> OrderLives.Rejected.of(event, names, lines))
                 .toList();
-        return new OrderLives(lives, refusals, scan.damage);
+        return new OrderLives(lives, refusals, damage);
     }
 
-    /** Collects the events of some orders, and refused requests that named one by a client order id that it had last. */
-    private static final class Collector {
-        private final Long2ObjectHashMap<List<FoundEvent>> events = new Long2ObjectHashMap<>();
-        private final Map<ClientId, Long> holders = new HashMap<>();
+    /** Finds the orders of a name, and collects their events from where they got it. */
+    private static final class NamedOrders {
+        private final NameTest test;
+        private final String account;
+        private final OrderEvents events = new OrderEvents();
+        private final List<FoundEvent> rejected = new ArrayList<>();
         private final OrderView view = new OrderView();
+        private final OrderRejectedDecoder rejection = new OrderRejectedDecoder();
         private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-        private final TradeDecoder trade = new TradeDecoder();
-        private final TradeBustedDecoder bust = new TradeBustedDecoder();
-        private final OrderChangeRejectedDecoder refused = new OrderChangeRejectedDecoder();
 
-        Collector(Set<Long> orderIds) {
-            orderIds.forEach(id -> events.put(id, new ArrayList<>()));
+        /** Whether an order got the name after its entry. */
+        private boolean lacksEarlierEvents;
+
+        NamedOrders(NameTest test, String account) {
+            this.test = test;
+            this.account = account;
+        }
+
+        boolean mayNeed(int topic, int templateId, DirectBuffer buffer, int offset) {
+            return isNamed(templateId, buffer, offset) || events.mayNeed(topic, templateId, buffer, offset);
+        }
+
+        private boolean isNamed(int templateId, DirectBuffer buffer, int offset) {
+            OrderStateDecoder order = view.of(templateId, buffer, offset);
+            if (order != null) {
+                return test.isNamed(order.clOrdId(), view.terms(templateId, buffer, offset));
+            }
+            return templateId == OrderRejectedDecoder.TEMPLATE_ID
+                    && test.isNamed(
+                            rejection.wrapAndApplyHeader(buffer, offset, header).clOrdId(), rejection.terms());
         }
 
         void take(EventScan event) {
-            OrderStateDecoder order = view.of(event.templateId, event.buffer, event.offset);
-            if (order != null) {
-                boolean isWanted = add(order.orderId(), event);
-                hold(order, order.clOrdId(), isWanted);
-                OrderTermsDecoder terms = view.terms(event.templateId, event.buffer, event.offset);
-                if (terms != null && terms.clOrdText(0) != 0) {
-                    hold(order, terms.clOrdText(), isWanted);
+            if (isNamed(event.templateId, event.buffer, event.offset)) {
+                OrderStateDecoder order = view.of(event.templateId, event.buffer, event.offset);
+                int accountId = order == null ? rejection.accountId() : order.accountId();
+                boolean isOfAccount = account == null || event.names.isCalled(FieldKind.ACCOUNT, accountId, account);
+                if (isOfAccount && order == null) {
+                    rejected.add(event.copy());
+                } else if (isOfAccount && events.watch(order.orderId())) {
+                    lacksEarlierEvents |= event.templateId != OrderAcceptedDecoder.TEMPLATE_ID;
                 }
-            } else if (event.templateId == TradeDecoder.TEMPLATE_ID) {
-                trade.wrapAndApplyHeader(event.buffer, event.offset, header);
-                add(trade.buy().orderId(), event);
-                add(trade.sell().orderId(), event);
-            } else if (event.templateId == TradeBustedDecoder.TEMPLATE_ID) {
-                bust.wrapAndApplyHeader(event.buffer, event.offset, header);
-                add(bust.buyOrderId(), event);
-                add(bust.sellOrderId(), event);
-            } else if (event.templateId == OrderChangeRejectedDecoder.TEMPLATE_ID) {
-                refused.wrapAndApplyHeader(event.buffer, event.offset, header);
-                boolean hasNumber = refused.origClOrdId() != OrderChangeRejectedDecoder.origClOrdIdNullValue();
-                ClientId name =
-                        new ClientId(refused.accountId(), hasNumber ? refused.origClOrdId() : refused.origClOrdText());
-                add(holders.getOrDefault(name, refused.orderId()), event);
             }
-        }
-
-        private void hold(OrderStateDecoder order, Object name, boolean isWanted) {
-            ClientId id = new ClientId(order.accountId(), name);
-            if (isWanted || holders.containsKey(id)) {
-                holders.put(id, order.orderId());
-            }
-        }
-
-        private boolean add(long orderId, EventScan event) {
-            List<FoundEvent> own = events.get(orderId);
-            // A request may name an order that does not exist yet.
-            boolean isOurs = own != null && (!own.isEmpty() || OrderView.isIn(event.templateId));
-            if (isOurs) {
-                own.add(event.copy());
-            }
-            return isOurs;
+            events.take(event);
         }
     }
 }

@@ -48,10 +48,7 @@ public final class EventReader implements RecordedStream.Reader {
     /** Begins with the first recorded event; a {@link StorageException} if the node has no event stream. */
     public EventReader(NodeSource node, EventHandler handler) {
         this.node = node;
-        this.recording = node.events();
-        if (recording == null) {
-            throw new StorageException(node.name() + " has no event stream: nothing was recorded there yet");
-        }
+        this.recording = EventSkim.eventsOf(node);
         this.reader = new FrameReader(handler);
         this.frames = node.frames(recording);
         if (recording.startPosition() > 0) {
