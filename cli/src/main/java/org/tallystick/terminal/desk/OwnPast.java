@@ -2,6 +2,7 @@ package org.tallystick.terminal.desk;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
@@ -17,6 +18,10 @@ import org.tallystick.codecs.types.RejectReason;
 
 /** One participant's past from a feed process, which costs nothing for what the others have done. */
 public final class OwnPast {
+    private static final long FIRST_REPORTS = 2_000;
+    private static final long FIRST_EVENTS = 1_000_000;
+    private static final int STEP_FACTOR = 16;
+
     private final TerminalSession desk;
     private final Desks desks;
 
@@ -54,6 +59,33 @@ public final class OwnPast {
                 return question.await() == null ? question.oldestSeq() : 1;
             }
         });
+    }
+
+    /**
+     * As {@link PastEvents#readBack}, for a participant's view. Each step is limited in the participant's reports, however long ago
+     * it was busy. It is limited in events too, because money also moves without reports.
+     */
+    public long readBack(int participantId, long keptSeq, LongPredicate isEarlyEnough) {
+        ReportPlaces places = new ReportPlaces(desk.exchange().eventStreamConfig(), participantId);
+        long lastReportSeq = desks.interruptibly(places::lastReportSeq);
+        long reports = FIRST_REPORTS;
+        long events = FIRST_EVENTS;
+        long triedSeq = Long.MAX_VALUE;
+        while (triedSeq > keptSeq) {
+            long reportSeq = lastReportSeq - reports;
+            long byReports = reportSeq < 1 ? 0 : desks.interruptibly(() -> places.eventOf(reportSeq, keptSeq));
+            long byEvents = desk.eventSeq() - events;
+            reports *= byReports >= byEvents ? STEP_FACTOR : 1;
+            events *= byReports <= byEvents ? STEP_FACTOR : 1;
+            long fromSeq = Math.max(keptSeq, Math.min(desk.eventSeq(), Math.max(byReports, byEvents)));
+            if (fromSeq < triedSeq) {
+                triedSeq = fromSeq;
+                if (isEarlyEnough.test(fromSeq)) {
+                    break;
+                }
+            }
+        }
+        return triedSeq;
     }
 
     /** A snapshot of the whole market that includes the desk's last request; null where no feed process gives it to this key. */

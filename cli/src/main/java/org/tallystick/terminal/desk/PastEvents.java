@@ -1,8 +1,6 @@
 package org.tallystick.terminal.desk;
 
 import java.io.PrintWriter;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
 import org.tallystick.client.EventHandler;
@@ -16,8 +14,6 @@ import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.transport.FeedQuestion;
 import org.tallystick.client.transport.ReaderLink;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
-import org.tallystick.codecs.events.InstrumentDelistedDecoder;
-import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.feed.ReaderRequestKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Topic;
@@ -61,7 +57,8 @@ public final class PastEvents {
         }
     }
 
-    private void read(long fromSeq, long toSeq, EventHandler handler) {
+    /** Delivers the events from one number up to the end of the transaction that has another. */
+    public void read(long fromSeq, long toSeq, EventHandler handler) {
         try (EventRecord.Cursor reader = record.read(EventRecord.before(fromSeq), handler)) {
             desk.read(() -> reader.poll(toSeq), reader::nextSeq, () -> reader.nextSeq() > toSeq);
         }
@@ -115,19 +112,6 @@ public final class PastEvents {
             }
         };
         read(fromSeq, toSeq, upToEnd);
-    }
-
-    /** The symbols of the instruments that were delisted between two events, by id. */
-    public Map<Integer, String> delisted(long fromSeq, long toSeq) {
-        Map<Integer, String> symbols = new HashMap<>();
-        InstrumentDelistedDecoder event = new InstrumentDelistedDecoder();
-        read(fromSeq, toSeq, Topic.INSTRUMENTS, (seq, topic, templateId, buffer, offset, length) -> {
-            if (templateId == InstrumentDelistedDecoder.TEMPLATE_ID) {
-                event.wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
-                symbols.put(event.instrumentId(), event.symbol());
-            }
-        });
-        return symbols;
     }
 
     /**

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.client.access.ClientKey;
+import org.tallystick.client.trading.DialogListener;
 import org.tallystick.client.trading.Trader;
 import org.tallystick.client.trading.TraderConfig;
 import org.tallystick.embedded.RemoteExchange;
@@ -174,6 +175,58 @@ final class TwoTradersTest {
             assertFalse(amounts.contains("again"));
             Polling.await(() -> bob.book("ABC") != null, bob::poll);
             assertEquals(10_05, bob.book("ABC").bestAsk().price());
+        }
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void shouldReadTheNewestRowsOfAStatementFromThePresentBack() throws IOException {
+        seat.type(
+                        "money asset COIN 0",
+                        "instrument add SPOT --base COIN --quote USD --tick 0.01 --lot 1 --no-protect",
+                        "money deposit COIN ALICE 100")
+                .done();
+        long young = bytesOfLastRowsAfter(2_000);
+        long old = bytesOfLastRowsAfter(18_000);
+        assertTrue(old < 1.5 * young, () -> old + " bytes, and " + young + " with a tenth of the past");
+
+        // The rows lie in several parts, and each balance includes holds from before its part.
+        for (String who : List.of(" --key " + dir.resolve("bob.key"), "")) {
+            List<String> all =
+                    seat.type("account statement --csv" + who).done().lines().toList();
+            for (int rows : new int[] {3, 16, all.size() - 1}) {
+                String last = seat.type("account statement --csv --last " + rows + who)
+                        .done();
+                assertEquals(
+                        all.subList(all.size() - rows, all.size()),
+                        last.lines().skip(1).toList());
+            }
+        }
+    }
+
+    /** Bob sends orders that end at once, then some that rest, and trades. */
+    private static long bytesOfLastRowsAfter(int orders) throws IOException {
+        try (RemoteExchange exchange = RemoteExchange.at(dir)
+                        .key(ClientKey.read(dir.resolve("bob.key")))
+                        .open();
+                Trader bob = Trader.connect(exchange, TraderConfig.of("BOB", "busy"))) {
+            for (int i = 1; i <= orders; i++) {
+                bob.send(bob.order("SPOT").buy(1).limit(1_00).immediateOrCancel(), new DialogListener() {});
+                bob.await(() -> bob.pendingRequests() < 200);
+            }
+            bob.await(() -> bob.pendingRequests() == 0);
+        }
+        for (int i = 0; i < 4; i++) {
+            as("bob", "buy 2 SPOT at 0.50").done();
+            as("alice", "sell 1 SPOT at 0.50").done();
+        }
+        try (CountingRelay relay = new CountingRelay(seat.cluster.feed().address())) {
+            String rows = seat.alone(
+                            "account statement --last 5 --feed " + relay.address() + " --key " + dir.resolve("bob.key"))
+                    .done();
+            assertEquals(6, rows.lines().count(), rows);
+            assertFalse(rows.contains("ALICE"), rows);
+            return relay.answeredBytes.get();
         }
     }
 
