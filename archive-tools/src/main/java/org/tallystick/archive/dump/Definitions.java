@@ -2,8 +2,10 @@ package org.tallystick.archive.dump;
 
 import org.agrona.DirectBuffer;
 import org.tallystick.archive.source.EventReader;
+import org.tallystick.archive.source.EventSkim;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.client.EventHandler;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.WireMessage;
 import org.tallystick.codecs.schema.WireSchema;
@@ -33,20 +35,25 @@ public final class Definitions {
             return;
         }
         long next = fromSnapshot(node, seq, names);
-        try (EventReader reader = new EventReader(node, (eventSeq, topic, templateId, buffer, offset, length) -> {
-                    if (eventSeq < seq) {
-                        learn(names, WireSchema.events().message(templateId), buffer, offset, length);
-                    }
-                })
-                .topics(TOPICS)) {
-            reader.seekSeq(next);
+        EventHandler handler = (eventSeq, topic, templateId, buffer, offset, length) -> {
+            if (eventSeq >= next && eventSeq < seq && hasDefinitions(topic)) {
+                learn(names, WireSchema.events().message(templateId), buffer, offset, length);
+            }
+        };
+        long from = EventReader.atSeq(node, next).position();
+        try (EventSkim skim = new EventSkim(
+                node, from, Long.MAX_VALUE, (topic, templateId, buffer, offset) -> hasDefinitions(topic), handler)) {
             int frames = 0;
-            while (reader.nextSeq() < seq && reader.next()) {
+            while (skim.nextSeq() < seq && skim.next()) {
                 if (++frames % FRAMES_BETWEEN == 0) {
-                    progress.onProgress("reading definitions", "events", reader.nextSeq() - next, seq - next);
+                    progress.onProgress("reading definitions", "events", skim.nextSeq() - next, seq - next);
                 }
             }
         }
+    }
+
+    private static boolean hasDefinitions(int topic) {
+        return (TOPICS & 1L << topic) != 0;
     }
 
     /**

@@ -48,7 +48,7 @@ final class EventScan implements EventHandler {
                 .read(node, EventSkim.eventsOf(node).startPosition(), Long.MAX_VALUE, progress);
     }
 
-    /** Reads from the begin of a term or of the recording up to a position, {@link Long#MAX_VALUE} for the end. */
+    /** Reads from the begin of a frame up to a position, {@link Long#MAX_VALUE} for the end. */
     EventScan read(NodeSource node, long from, long limit, JobProgress progress) {
         try (EventSkim skim = new EventSkim(node, from, limit, this::mayNeed, this)) {
             long total = EventReader.end(node).nextSeq();

@@ -43,7 +43,7 @@ public final class EventSkim implements AutoCloseable {
     }
 
     /**
-     * Reads from the begin of a term or of the recording up to a position, {@link Long#MAX_VALUE} for the end. The handler gets all
+     * Reads from the begin of a frame up to a position, {@link Long#MAX_VALUE} for the end. The handler gets all
      * events of the selected frames.
      */
     public EventSkim(NodeSource node, long from, long limit, Filter filter, EventHandler handler) {
