@@ -206,7 +206,12 @@ public final class CheckpointIndex {
 
     /** Extends the index to the committed end of the log; false if another process is building it. May be killed. */
     public boolean build(JobProgress progress) {
-        return catalog.builtTo() >= committed || new IndexBuilder(node, this, progress).build();
+        return buildTo(committed, progress);
+    }
+
+    /** The same up to a position of the log, which must be committed. */
+    public boolean buildTo(long position, JobProgress progress) {
+        return catalog.builtTo() >= position || new IndexBuilder(node, this, position, progress).build();
     }
 
     void catalog(IndexCatalog next) {

@@ -29,6 +29,7 @@ final class IndexBuilder {
 
     private final NodeSource node;
     private final CheckpointIndex index;
+    private final long limit;
     private final JobProgress progress;
     private final List<Checkpoint> checkpoints;
     private long lastFrameBegin = NOWHERE;
@@ -39,7 +40,8 @@ final class IndexBuilder {
     private Future<Checkpoint> pending;
     private long catalogNs = System.nanoTime();
 
-    IndexBuilder(NodeSource node, CheckpointIndex index, JobProgress progress) {
+    IndexBuilder(NodeSource node, CheckpointIndex index, long limit, JobProgress progress) {
+        this.limit = limit;
         this.node = node;
         this.index = index;
         this.progress = progress;
@@ -86,12 +88,13 @@ final class IndexBuilder {
         try (StateFile.Writer writer = new StateFile.Writer();
                 LogReplay opened = begin()) {
             replay = opened;
+            replay.limit(limit);
             lastPosition = replay.logPosition();
             long begin = lastPosition;
             boolean isRecorded = true;
             while (isRecorded && replay.next()) {
                 if (replay.entries() % ENTRIES_BETWEEN == 0) {
-                    progress.onProgress("indexing", "bytes", replay.logPosition() - begin, index.committed - begin);
+                    progress.onProgress("indexing", "bytes", replay.logPosition() - begin, limit - begin);
                 }
                 if (entries() - lastEntries >= index.spacing.entries() && replay.isAtEntryEnd() && isDue()) {
                     isRecorded = save(writer);
@@ -101,7 +104,7 @@ final class IndexBuilder {
             if (replay.damage() != null) {
                 index.notes.add("the log is damaged: " + replay.damage() + ". The index ends there: tally log verify");
             }
-            writeCatalog(index.committed, entries());
+            writeCatalog(limit, entries());
         }
     }
 

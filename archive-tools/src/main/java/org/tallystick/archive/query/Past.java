@@ -7,9 +7,13 @@ import org.tallystick.archive.index.CheckpointIndex;
 import org.tallystick.archive.index.CheckpointIndex.Spacing;
 import org.tallystick.archive.source.JobProgress;
 import org.tallystick.archive.source.NodeSource;
+import org.tallystick.node.storage.LogEntries;
 
 /** The recorded past of a node up to its committed end. Any place is near with an index, which may be null. */
 public record Past(NodeSource node, CheckpointIndex index, long committed) {
+    /** Building pays if it costs no more than so many replays from the node's snapshot. */
+    private static final long LOOKS_A_BUILD = 8;
+
     public static Past withoutIndex(NodeSource node) {
         return new Past(node, null, node.committed());
     }
@@ -29,12 +33,36 @@ public record Past(NodeSource node, CheckpointIndex index, long committed) {
         return index == null ? List.of() : index.notes;
     }
 
-    /** Extends the index if it ends before a place. */
+    /** Extends the index up to a place, unless a snapshot of the node is far nearer to that place. */
     public Past prepare(Place place, JobProgress progress) {
-        if (index != null && index.isBehind() && !isIndexed(place.in(node))) {
-            index.build(progress);
+        if (endsBefore(place)) {
+            long position = Math.min(committed, place.logPosition(node));
+            long snapshot = snapshotUpTo(position);
+            long begin = Math.max(index.builtTo(), node.log().startPosition());
+            if (snapshot - begin <= LOOKS_A_BUILD * (position - snapshot)) {
+                index.buildTo(position, progress);
+            }
         }
         return this;
+    }
+
+    /** The index's last state before a place; null if there is none, or if the index ends before a nearer snapshot of the node. */
+    Checkpoint nearestState(Place place) {
+        boolean isOvertaken = endsBefore(place) && snapshotUpTo(place.logPosition(node)) > index.builtTo();
+        return index == null || isOvertaken ? null : index.last(place::isReachedFrom);
+    }
+
+    private boolean endsBefore(Place place) {
+        return index != null && index.isBehind() && !isIndexed(place.in(node));
+    }
+
+    /** The log position of the node's last snapshot up to a position; 0 if there is none. */
+    private long snapshotUpTo(long position) {
+        return node.snapshots().stream()
+                .mapToLong(LogEntries.Snapshot::logPosition)
+                .filter(each -> each <= position)
+                .findFirst()
+                .orElse(0);
     }
 
     private boolean isIndexed(Place place) {

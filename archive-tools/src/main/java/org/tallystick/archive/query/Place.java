@@ -51,6 +51,16 @@ public record Place(Kind kind, long value) {
                 : this;
     }
 
+    /** About where it is in the log, as the recorded events show; {@link Long#MAX_VALUE} beyond them. */
+    long logPosition(NodeSource node) {
+        if (kind == Kind.POSITION || value == Long.MAX_VALUE) {
+            return value;
+        }
+        EventReader.Point point =
+                kind == Kind.TIME ? EventReader.atEngineTime(node, value + 1) : EventReader.atSeq(node, value);
+        return point.logPositionBehind() == EventReader.UNKNOWN ? Long.MAX_VALUE : point.logPositionBehind();
+    }
+
     boolean isReachedFrom(Checkpoint state) {
         return isReachedFrom(state.logPosition(), state.engineTimeNs(), state.eventSeq());
     }

@@ -52,7 +52,7 @@ public record StateAt(Past past, LogReplay replay, String start, List<String> no
         Place place = named.in(node);
         List<String> notes = new ArrayList<>();
         CheckpointIndex index = past.index();
-        Checkpoint nearest = index == null ? null : index.last(place::isReachedFrom);
+        Checkpoint nearest = past.nearestState(place);
         while (nearest != null) {
             try {
                 LogReplay replay = LogReplay.fromState(node, index.state(nearest), past.committed(), frames);

@@ -113,6 +113,38 @@ class StateAtTest {
         return new Past(node, index, index.committed);
     }
 
+    @Test
+    void shouldIndexALongLogOnlyUpToThePlaceAndNotFarBeforeASnapshot() {
+        market(ClockMode.LOG);
+        history(400);
+        long early = node.lastEvent();
+        long earlyPosition = node.logPosition();
+        long stranger = node.connect("somebody");
+        while (node.logPosition() < 17 << 20) {
+            node.raw(stranger, new byte[4_000]);
+        }
+        node.snapshot();
+        order(main);
+        CheckpointIndex index =
+                CheckpointIndex.open(node, temp.resolve("node.index"), node.committed(), false, EVERY_50);
+        Past past = new Past(node, index, index.committed);
+
+        assertStartsFrom("the index's state", past, Place.event(early));
+        assertStartsFrom("the node's snapshot", past, Place.END);
+        assertTrue(index.builtTo() <= earlyPosition, () -> "built to " + index.builtTo());
+
+        assertStartsFrom("the index's state", past, Place.position(9 << 20));
+        assertEquals(9 << 20, index.builtTo());
+    }
+
+    private void assertStartsFrom(String start, Past past, Place place) {
+        try (StateAt state = StateAt.reach(past.prepare(place, JobProgress.NONE), place, JobProgress.NONE);
+                StateAt plain = StateAt.reach(Past.withoutIndex(node), place, JobProgress.NONE)) {
+            assertTrue(state.start().startsWith(start), state::start);
+            assertEquals(plain.engine().stateHash(), state.engine().stateHash(), place::toString);
+        }
+    }
+
     private static void assertReaches(Past past, Place place, Step expected) {
         try (StateAt state = StateAt.reach(past, place, JobProgress.NONE)) {
             assertEquals(expected.logPosition(), state.replay().logPosition(), () -> place + " from " + state.start());
