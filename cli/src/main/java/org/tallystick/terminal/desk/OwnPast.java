@@ -1,8 +1,11 @@
 package org.tallystick.terminal.desk;
 
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.util.List;
 import java.util.function.LongPredicate;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.MutableLong;
 import org.tallystick.client.access.AccessRefusedException;
 import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
@@ -24,6 +27,16 @@ public final class OwnPast {
 
     private final TerminalSession desk;
     private final Desks desks;
+
+    /** Takes the records of a participant's history. */
+    @FunctionalInterface
+    public interface RecordHandler {
+        /**
+         * A report, or an event about money, with its SBE header at the offset. With the number 0, it is the definition of
+         * something that later records name, and that has ended.
+         */
+        void onRecord(long seq, long timeNs, DirectBuffer buffer, int offset, int length);
+    }
 
     OwnPast(TerminalSession desk, Desks desks) {
         this.desk = desk;
@@ -65,15 +78,14 @@ public final class OwnPast {
      * As {@link PastEvents#readBack}, for a participant's view. Each step is limited in the participant's reports, however long ago
      * it was busy. It is limited in events too, because money also moves without reports.
      */
-    public long readBack(int participantId, long keptSeq, LongPredicate isEarlyEnough) {
-        ReportPlaces places = new ReportPlaces(desk.exchange().eventStreamConfig(), participantId);
-        long lastReportSeq = desks.interruptibly(places::lastReportSeq);
+    public long readBack(MarketFeed view, int participantId, long keptSeq, LongPredicate isEarlyEnough) {
+        long lastReportSeq = view.dropCopy().lastReportSeq(participantId);
         long reports = FIRST_REPORTS;
         long events = FIRST_EVENTS;
         long triedSeq = Long.MAX_VALUE;
         while (triedSeq > keptSeq) {
             long reportSeq = lastReportSeq - reports;
-            long byReports = reportSeq < 1 ? 0 : desks.interruptibly(() -> places.eventOf(reportSeq, keptSeq));
+            long byReports = reportSeq < 1 ? 0 : eventOfReport(view, participantId, keptSeq, reportSeq);
             long byEvents = desk.eventSeq() - events;
             reports *= byReports >= byEvents ? STEP_FACTOR : 1;
             events *= byReports <= byEvents ? STEP_FACTOR : 1;
@@ -86,6 +98,35 @@ public final class OwnPast {
             }
         }
         return triedSeq;
+    }
+
+    /** The event of a report, or of the oldest one that is kept; 0 if none is. */
+    private long eventOfReport(MarketFeed view, int participantId, long keptSeq, long reportSeq) {
+        MutableLong first = new MutableLong();
+        RecordHandler handler =
+                (seq, timeNs, buffer, offset, length) -> first.set(first.get() == 0 ? seq : first.get());
+        try (DropCopyPast past = open(view, pastOf(participantId, keptSeq).fromReportSeq(reportSeq), handler)) {
+            desk.read(past::poll, () -> past.seq, () -> past.isAtEnd || past.seq > 0, () -> past.obstacle);
+        }
+        return first.get();
+    }
+
+    /** Delivers a participant's history from one event up to another, which its view has read. Some later records may follow. */
+    public void read(
+            MarketFeed view, int participantId, long fromSeq, long toSeq, RecordHandler handler, PrintWriter err) {
+        try (DropCopyPast past = open(view, pastOf(participantId, fromSeq), handler)) {
+            desk.read(past::poll, () -> past.seq, () -> past.isAtEnd || past.seq > toSeq, () -> past.obstacle, err);
+        }
+    }
+
+    private static ReaderRequestEncoder pastOf(int participantId, long fromSeq) {
+        return ReaderLink.request(ReaderRequestKind.DROP_COPY)
+                .participantId(participantId)
+                .fromSeq(fromSeq);
+    }
+
+    private DropCopyPast open(MarketFeed view, ReaderRequestEncoder request, RecordHandler handler) {
+        return new DropCopyPast(desk.exchange().eventStreamConfig(), view, request, handler);
     }
 
     /** A snapshot of the whole market that includes the desk's last request; null where no feed process gives it to this key. */

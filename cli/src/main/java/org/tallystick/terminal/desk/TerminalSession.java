@@ -317,14 +317,26 @@ public final class TerminalSession implements AutoCloseable {
 
     /** Connects a feed, and reads all events up to this desk's last request. The caller closes the feed. */
     public void read(MarketFeed feed, PrintWriter err) {
+        past().connect(feed);
+        read(feed::poll, feed::seq, () -> feed.seq() >= eventSeq, feed::obstacle, err);
+    }
+
+    /** Shows the progress while the reader is far from the present. */
+    void read(
+            IntSupplier reader,
+            LongSupplier place,
+            BooleanSupplier isDone,
+            Supplier<String> obstacle,
+            PrintWriter err) {
         try (Progress progress = Progress.on(err, "", "", 0)) {
-            past().connect(feed);
-            read(feed, () -> {
-                if (feed.seq() > 0 && eventSeq - feed.seq() > MANY_EVENTS) {
-                    progress.onProgress("reading " + 100 * feed.seq() / eventSeq + " % of the events", "", 0, 0);
+            BooleanSupplier showsProgress = () -> {
+                long seq = place.getAsLong();
+                if (seq > 0 && eventSeq - seq > MANY_EVENTS) {
+                    progress.onProgress("reading " + 100 * seq / eventSeq + " % of the events", "", 0, 0);
                 }
-                return feed.seq() >= eventSeq;
-            });
+                return isDone.getAsBoolean();
+            };
+            read(reader, place, showsProgress, obstacle);
         }
     }
 

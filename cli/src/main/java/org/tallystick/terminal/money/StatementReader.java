@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.tallystick.client.market.MarketFeed;
@@ -136,11 +135,17 @@ final class StatementReader {
     }
 
     private void readView(int owner) {
-        Parts parts = new ViewParts(owner);
+        MarketFeed view = new MarketFeed().viewOf(owner);
+        try (view) {
+            desk.read(view, err);
+        }
+        checkSeen(view, byOwner.get(owner));
+        Parts parts = new Parts(
+                view, byOwner.get(owner), (from, to, part) -> desk.past().read(view, owner, from, to, part, err));
         if (readsAll) {
             parts.readAll();
         } else {
-            areAllCounted &= desk.past().readBack(owner, keptSeq, parts) == keptSeq;
+            areAllCounted &= desk.past().readBack(view, owner, keptSeq, parts::readBackTo) == keptSeq;
         }
     }
 
@@ -148,7 +153,7 @@ final class StatementReader {
         keptSeq = oldestSeq;
         try (MarketFeed present = new MarketFeed()) {
             desk.read(present, err);
-            Parts parts = new StreamParts(present);
+            Parts parts = new Parts(present, accounts, events::read);
             if (readsAll) {
                 parts.readAll();
                 return;
@@ -156,7 +161,7 @@ final class StatementReader {
             // Where the movements are rare, the views skip what the stream would have to read.
             long mostEvents = EVENTS_A_VIEW * byOwner.size();
             long fromSeq = events.readBack(
-                    oldestSeq, seq -> parts.test(seq) || desk.eventSeq() - seq >= mostEvents && hasWholeViews());
+                    oldestSeq, seq -> parts.readBackTo(seq) || desk.eventSeq() - seq >= mostEvents && hasWholeViews());
             areAllCounted = fromSeq == oldestSeq;
             if (!areAllCounted && !parts.isDone) {
                 startOver();
@@ -178,96 +183,56 @@ final class StatementReader {
         }
     }
 
-    /** One source of events. As a predicate, it reads back to an event, and returns whether that is far enough. */
-    private abstract class Parts implements LongPredicate {
-        boolean isDone;
+    /** Delivers the events from one number up to another. */
+    @FunctionalInterface
+    private interface Source {
+        void read(long fromSeq, long toSeq, StatementRows.Part part);
+    }
+
+    /** The parts of one source, which end where a feed stands. */
+    private final class Parts {
+        private final MarketFeed present;
+        private final List<NameDirectory.Account> wanted;
+        private final Source source;
+        private boolean isDone;
 
         /** The last event of the next part. */
-        private long toSeq = Long.MAX_VALUE;
+        private long toSeq;
 
-        /** The sink is null where the rows are kept; {@link Long#MAX_VALUE} stands for the present. */
-        abstract StatementRows.Part read(long fromSeq, long lastSeq, Consumer<StatementRow> rowSink);
+        Parts(MarketFeed present, List<NameDirectory.Account> wanted, Source source) {
+            this.present = present;
+            this.wanted = wanted;
+            this.source = source;
+            toSeq = present.seq();
+        }
 
-        /** The feed whose ledger is as at the end of the first part that was read. */
-        abstract MarketFeed present();
+        private StatementRows.Part read(long fromSeq, Consumer<StatementRow> rowSink) {
+            StatementRows.Part part = rows.part(present, wanted, fromSeq, toSeq, rowSink);
+            source.read(fromSeq, toSeq, part);
+            return part;
+        }
 
-        @Override
-        public boolean test(long fromSeq) {
-            StatementRows.Part part = read(fromSeq, toSeq, null);
-            part.end(present().ledger());
+        /** Returns whether that is far enough. */
+        boolean readBackTo(long fromSeq) {
+            StatementRows.Part part = read(fromSeq, null);
+            part.end();
             toSeq = fromSeq - 1;
             // Assets are never removed, so an exchange without any has moved no money.
             isDone = part.isEarlyEnough()
-                    || keptSeq == 1 && present().ledger().assets().isEmpty();
+                    || keptSeq == 1 && present.ledger().assets().isEmpty();
             return isDone;
         }
 
         void readAll() {
             if (sink == null) {
-                test(keptSeq);
+                readBackTo(keptSeq);
                 return;
             }
             if (keptSeq > 1) {
                 // A balance includes the hold, so the holds at the begin must be known before the first row is written.
-                read(keptSeq, Long.MAX_VALUE, row -> {}).end(present().ledger());
+                read(keptSeq, row -> {}).end();
             }
-            read(keptSeq, Long.MAX_VALUE, sink);
-        }
-    }
-
-    private final class ViewParts extends Parts {
-        private final int owner;
-        private MarketFeed first;
-
-        ViewParts(int owner) {
-            this.owner = owner;
-        }
-
-        @Override
-        StatementRows.Part read(long fromSeq, long lastSeq, Consumer<StatementRow> rowSink) {
-            try (MarketFeed feed = new MarketFeed().startAt(fromSeq).viewOf(owner)) {
-                StatementRows.Part part = rows.part(feed, byOwner.get(owner), fromSeq, lastSeq, rowSink);
-                feed.tap(part);
-                if (!readsAll) {
-                    feed.dropCopy().subscribe(owner, part);
-                }
-                if (lastSeq == Long.MAX_VALUE) {
-                    desk.read(feed, err);
-                    desk.read(feed, feed::isCaughtUp);
-                    checkSeen(feed, byOwner.get(owner));
-                } else {
-                    desk.past().connect(feed);
-                    desk.read(feed, () -> feed.seq() > lastSeq);
-                }
-                first = first == null ? feed : first;
-                return part;
-            }
-        }
-
-        @Override
-        MarketFeed present() {
-            return first;
-        }
-    }
-
-    private final class StreamParts extends Parts {
-        private final MarketFeed feed;
-
-        StreamParts(MarketFeed feed) {
-            this.feed = feed;
-        }
-
-        @Override
-        StatementRows.Part read(long fromSeq, long lastSeq, Consumer<StatementRow> rowSink) {
-            long endSeq = Math.min(lastSeq, feed.seq());
-            StatementRows.Part part = rows.part(feed, accounts, fromSeq, endSeq, rowSink);
-            events.read(fromSeq, endSeq, part);
-            return part;
-        }
-
-        @Override
-        MarketFeed present() {
-            return feed;
+            read(keptSeq, sink);
         }
     }
 }

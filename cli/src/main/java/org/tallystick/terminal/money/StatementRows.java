@@ -16,20 +16,19 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.tallystick.client.EventHandler;
 import org.tallystick.client.clearing.Asset;
 import org.tallystick.client.clearing.ClearedInstrument;
-import org.tallystick.client.clearing.LedgerView;
 import org.tallystick.client.clearing.StatementEntry;
-import org.tallystick.client.market.DropCopyListener;
 import org.tallystick.client.market.MarketFeed;
 import org.tallystick.client.trading.NameDirectory;
-import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.events.DebtChangedDecoder;
 import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.InstrumentDelistedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
 import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.codecs.types.Topic;
 import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.terminal.desk.LiquidationNotice;
+import org.tallystick.terminal.desk.OwnPast;
 
 /**
  * Collects the newest rows of a statement, and the liquidations and debts beside them. Events come in {@link Part}s: a part is read
@@ -145,7 +144,7 @@ final class StatementRows {
     }
 
     /** Takes the events from one number up to another. */
-    final class Part implements EventHandler, DropCopyListener {
+    final class Part implements EventHandler, OwnPast.RecordHandler {
         private final TransferBookedDecoder transfer = new TransferBookedDecoder();
         private final MessageHeaderDecoder header = new MessageHeaderDecoder();
         private final Long2ObjectHashMap<Hold> holds = new Long2ObjectHashMap<>();
@@ -167,14 +166,16 @@ final class StatementRows {
         }
 
         /**
-         * Works out the holds at the begin, from those at the end. The part must end where the last one of its accounts began. The
-         * ledger is as at the end of their newest part. A part that begins with the first event needs no such call.
+         * Works out the holds at the begin, from those at the end. The part must end where the feed stands, or where the last
+         * one of its accounts began. A part that begins with the first event needs no such call.
          */
-        void end(LedgerView present) {
+        void end() {
             holds.forEach((key, hold) -> {
                 BigDecimal atEnd = earlierHolds.get(key);
                 if (atEnd == null) {
-                    atEnd = present.balance(hold.accountId, hold.asset.id()).hold();
+                    atEnd = feed.ledger()
+                            .balance(hold.accountId, hold.asset.id())
+                            .hold();
                 }
                 hold.atBegin = atEnd.subtract(hold.asset.amount(hold.moved));
                 earlierHolds.put(key, hold.atBegin);
@@ -189,18 +190,29 @@ final class StatementRows {
 
         @Override
         public void onBegin(FrameHeaderDecoder frame) {
-            timeNs = frame.engineTime();
+            onTime(frame.engineTime());
+        }
+
+        private void onTime(long nowNs) {
+            timeNs = nowNs;
             // The names in a view's past have no time.
-            if (timeNs != 0) {
-                firstTimeNs = Math.min(firstTimeNs, timeNs);
-                earliestNs = Math.min(earliestNs, timeNs);
+            if (nowNs != 0) {
+                firstTimeNs = Math.min(firstTimeNs, nowNs);
+                earliestNs = Math.min(earliestNs, nowNs);
             }
         }
 
-        /** A view's past has only the events about money, so its reports may show how far back a part reaches. */
         @Override
-        public void onExecutionReport(int participantId, ExecutionReportDecoder report) {
-            earliestNs = Math.min(earliestNs, feed.timeNs());
+        public void onRecord(long seq, long nowNs, DirectBuffer buffer, int offset, int length) {
+            if (header.wrap(buffer, offset).schemaId() != MessageHeaderDecoder.SCHEMA_ID) {
+                // A report moves no money, but shows how far back the part reaches.
+                earliestNs = Math.min(earliestNs, nowNs);
+            } else if (seq == 0) {
+                feed.names().learn(header.templateId(), buffer, offset);
+            } else {
+                onTime(nowNs);
+                onEvent(seq, Topic.MONEY.value(), header.templateId(), buffer, offset, length);
+            }
         }
 
         @Override
