@@ -75,11 +75,16 @@ final class LiveOrderCommands {
         }
 
         final boolean isLiveAt(TerminalSession desk) {
-            return !desk.list(
-                            ListKind.PARTICIPANT_ORDERS,
-                            ExecutionReportDecoder::new,
-                            named(desk.directory()).test())
-                    .isEmpty();
+            return !liveNamed(desk, 1).isEmpty();
+        }
+
+        private List<ExecutionReportDecoder> liveNamed(TerminalSession desk, int most) {
+            Predicate<ExecutionReportDecoder> isNamed = named(desk.directory()).test();
+            return LiveOrders.list(desk, accountId(desk.directory()), 0, isNamed, most);
+        }
+
+        private int accountId(DeskDirectory directory) {
+            return accountName == null ? 0 : directory.ownAccount(accountName).id();
         }
 
         final Named named() {
@@ -102,17 +107,14 @@ final class LiveOrderCommands {
                 hasName = order -> text.equals(ReportFormatter.textId(order));
                 search = OrderHistory.byText(text);
             }
-            int accountId =
-                    accountName == null ? 0 : directory.ownAccount(accountName).id();
+            int accountId = accountId(directory);
             return new Named(
                     hasName.and(order -> accountId == 0 || order.accountId() == accountId), search.account(accountId));
         }
 
         /** The live order of that name, or null. */
         final ReportFormatter find() {
-            Predicate<ExecutionReportDecoder> isNamed = named().test();
-            List<ExecutionReportDecoder> found =
-                    desk().list(ListKind.PARTICIPANT_ORDERS, ExecutionReportDecoder::new, isNamed);
+            List<ExecutionReportDecoder> found = liveNamed(desk(), isNumber() ? 1 : 2);
             check(found.size() <= 1, "Several accounts have an order '" + name + "': name one with --account");
             return found.isEmpty() ? null : new ReportFormatter(desk(), found.get(0));
         }
@@ -357,8 +359,12 @@ final class LiveOrderCommands {
             ExecutionReportDecoder replaced = own.get(0);
             String state = new ReportFormatter(desk(), replaced).state();
             try {
-                if (desk()
-                        .list(ListKind.PARTICIPANT_ORDERS, ExecutionReportDecoder::new, now -> now.orderId() == orderId)
+                if (LiveOrders.list(
+                                desk(),
+                                replaced.accountId(),
+                                replaced.instrumentId(),
+                                now -> now.orderId() == orderId,
+                                1)
                         .stream()
                         .anyMatch(
                                 now -> new ReportFormatter(desk(), now).state().equals(state))) {

@@ -20,7 +20,6 @@ import org.tallystick.client.trading.Tradable;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.MassCancelReportDecoder;
 import org.tallystick.codecs.schema.OrderNumber;
-import org.tallystick.codecs.types.ListKind;
 import org.tallystick.codecs.types.RejectReason;
 import org.tallystick.codecs.types.Side;
 import org.tallystick.terminal.console.ExitCodes;
@@ -287,13 +286,12 @@ final class ManyOrdersCommands {
             Side side = side();
             int instrumentId = instrumentId();
             Set<Integer> accountIds = Set.copyOf(accountIds());
-            return desk()
-                    .list(
-                            ListKind.PARTICIPANT_ORDERS,
-                            ExecutionReportDecoder::new,
-                            order -> accountIds.contains(order.accountId())
-                                    && (side == null || order.side() == side)
-                                    && (instrumentId < 0 || order.instrumentId() == instrumentId))
+            return LiveOrders.list(
+                            desk(),
+                            accountIds.size() == 1 ? accountIds.iterator().next() : 0,
+                            instrumentId,
+                            order -> accountIds.contains(order.accountId()) && (side == null || order.side() == side),
+                            Integer.MAX_VALUE)
                     .stream()
                     .sorted(Comparator.comparingLong(ExecutionReportDecoder::orderId))
                     .map(order -> new ReportFormatter(desk(), order))
