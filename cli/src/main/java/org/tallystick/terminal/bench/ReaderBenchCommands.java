@@ -22,7 +22,8 @@ final class ReaderBenchCommands {
             description = {
                 "Measures whether readers cost more when the exchange is older.",
                 "At two ages of one node with a feed process, it measures the CPU time of book --once, account",
-                "positions and order status, and of a gateway until it serves, with its memory. --rate has no effect."
+                "positions, order status, account statement --last 5 and log order, and of a gateway until it serves,",
+                "with its memory. --rate has no effect."
             },
             footer = "  tally bench age --commands 600000,6000000 --out target/age")
     static final class Age extends BenchmarkCommand {

@@ -34,6 +34,8 @@ import org.tallystick.perf.web.GatewayProcess;
 public record AgeBenchmark(ClusterTerms terms, long young, long old, String mainClass) implements Benchmark {
     private static final MixChoice MIX = MixChoice.of("equity");
     private static final List<String> TERMINAL_FLAGS = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+    private static final List<String> LOG_FLAGS = List.of("-XX:+UseParallelGC", "-XX:FreqInlineSize=80");
+    private static final int STATEMENT_ROWS = 5;
     private static final Duration PATIENCE = Duration.ofMinutes(30);
     private static final long CALM_NS = TimeUnit.SECONDS.toNanos(2);
 
@@ -68,6 +70,7 @@ public record AgeBenchmark(ClusterTerms terms, long young, long old, String main
                         folder.resolve("at-" + commands),
                         notes,
                         String.format(Locale.ROOT, ", %,d commands", commands));
+                age.deposit(ages.isEmpty());
                 age.measure(age.symbol(exchange, feed), listener);
                 ages.add(age.figures);
             }
@@ -132,6 +135,9 @@ public record AgeBenchmark(ClusterTerms terms, long young, long old, String main
                 terminal("book --once", "book", symbol, "--once");
                 terminal("account positions", "account", "positions");
                 terminal("order status", "order", "status", "1000");
+                terminal("account statement --last 5", "account", "statement", "--last=" + STATEMENT_ROWS);
+                String node = "--dir=" + cluster.nodes().get(0).folder();
+                note("log order", "ms", run("log order", LOG_FLAGS, List.of("log", "order", "1000", node)));
                 gateway("a gateway's first start", folder.resolve("new-" + round), round == 0);
                 gateway("a gateway's restart", folder.resolve("new-0"), false);
             }
@@ -142,16 +148,37 @@ public record AgeBenchmark(ClusterTerms terms, long young, long old, String main
                     .add(reading);
         }
 
-        private void terminal(String name, String... words) throws IOException {
+        /** The mix moves no money, and the statement needs more rows than it shows. */
+        void deposit(boolean isFirst) throws IOException {
+            if (isFirst) {
+                run("money asset", TERMINAL_FLAGS, atCluster("money", "asset", "USD", "2"));
+            }
+            for (int i = 0; i <= STATEMENT_ROWS; i++) {
+                run(
+                        "money deposit",
+                        TERMINAL_FLAGS,
+                        atCluster("money", "deposit", "USD", MarketClient.PARTICIPANT, "1"));
+            }
+        }
+
+        private List<String> atCluster(String... words) {
             List<String> arguments = new ArrayList<>(List.of(words));
             arguments.addAll(List.of("--cluster=" + cluster.folder(), "--as=" + MarketClient.PARTICIPANT));
+            return arguments;
+        }
+
+        private void terminal(String name, String... words) throws IOException {
+            note(name, "ms", run(name, TERMINAL_FLAGS, atCluster(words)));
+        }
+
+        /** Returns its CPU time in ms. */
+        private long run(String name, List<String> flags, List<String> arguments) throws IOException {
             long beforeMs = childrenMs();
-            try (ChildProcess child =
-                    ChildProcess.start(mainClass, TERMINAL_FLAGS, arguments, folder.resolve("terminal.log"))) {
+            try (ChildProcess child = ChildProcess.start(mainClass, flags, arguments, folder.resolve("terminal.log"))) {
                 await(name + " has ended", () -> !child.process().isAlive());
                 child.finish(name, Duration.ZERO);
             }
-            note(name, "ms", childrenMs() - beforeMs);
+            return childrenMs() - beforeMs;
         }
 
         /** A gateway that is to be restarted first fills its history, and rests when it has. */
