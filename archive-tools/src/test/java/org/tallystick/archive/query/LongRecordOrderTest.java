@@ -46,7 +46,9 @@ class LongRecordOrderTest {
 
     @BeforeAll
     static void trade() {
-        node = new Scenario(ClockMode.LOG).open(genesis -> genesis.rulesVersion = Rules.NEWEST.version());
+        node = new Scenario(ClockMode.LOG).open(genesis -> {
+            genesis.rulesVersion = Rules.NEWEST.version();
+        });
         ScenarioClient ops = node.client(Scenario.OPERATOR, "main");
         ops.defineParticipant(ALICE, "ALICE", 1);
         ops.defineParticipant(BOB, "BOB", 1);

@@ -89,7 +89,9 @@ final class DropCopyPast implements AutoCloseable {
                             record.eventSeq(), record.engineTime(), payload, at + RECORD, record.length() - RECORD);
                 }
             }
-            case END -> isAtEnd = true;
+            case END -> {
+                isAtEnd = true;
+            }
             case GONE ->
                 throw new IOException("its history begins with event " + payload.getLong(0, ByteOrder.LITTLE_ENDIAN));
             default -> throw new IOException("it has sent a frame " + kind);
