@@ -112,6 +112,8 @@ final class Recent<T> implements ItemRing.Sink {
     /** A reader needs the items after an event. One transaction can add more than the room holds before it gets a turn. */
     void holdAfter(long seq) {
         neededInRoundAfterSeq = Math.min(neededInRoundAfterSeq, seq);
+        // The market moves on before the round ends.
+        neededAfterSeq = Math.min(neededAfterSeq, seq);
         if (!isRead) {
             isRead = true;
             room.read.add(this);

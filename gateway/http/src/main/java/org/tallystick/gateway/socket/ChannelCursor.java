@@ -21,7 +21,7 @@ final class ChannelCursor {
     private long seq;
     private boolean isFirstDue = true;
     private String gap;
-    private long completeTick = -1;
+    private long completeRound = -1;
 
     ChannelCursor(ChannelName name, int participantId, long resumeSeq, Tick tick) {
         this.name = name;
@@ -94,7 +94,7 @@ final class ChannelCursor {
         }
         Tick.Encoded message = null;
         if (isFirstDue || seq < channel.seq()) {
-            message = tick.message(name, channel, seq, gap, !isFirstDue && completeTick == tick.number - 1);
+            message = tick.message(name, channel, seq, gap, !isFirstDue && completeRound == tick.round - 1);
             if (message == null) {
                 return null;
             }
@@ -104,7 +104,7 @@ final class ChannelCursor {
         } else if (asset != null) {
             message = news(tick);
         }
-        completeTick = seq >= channel.seq() ? tick.number : completeTick;
+        completeRound = seq >= channel.seq() ? tick.round : completeRound;
         return message;
     }
 

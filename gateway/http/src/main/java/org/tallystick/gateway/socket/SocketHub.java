@@ -38,7 +38,10 @@ import org.tallystick.gateway.market.MarketState;
 import org.tallystick.gateway.market.RecordedDay;
 import org.tallystick.gateway.market.Sparse;
 
-/** Serves all sockets from one thread, in ticks: it gathers at one moment of the market, then writes without waiting. */
+/**
+ * Serves all sockets from one thread, in ticks: it gathers for a group at one moment of the market, then writes without
+ * waiting. {@link TickPace} says when.
+ */
 public final class SocketHub implements AutoCloseable {
     private static final long STUCK_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -53,10 +56,13 @@ public final class SocketHub implements AutoCloseable {
     private final Consumer<String> log;
     private final Worker worker;
     private final Doorbell requests = new Doorbell();
-    private final TickPace pace = new TickPace();
+    private final TickPace pace = new TickPace(System.nanoTime());
     private volatile CloseCode leave = CloseCode.STOPPING;
-    /** What the markets of the last round had applied since the one before. */
-    private long newEvents;
+    private long nextTickNs = System.nanoTime();
+    /** In the writes that are in flight. */
+    private long pendingBytes;
+    /** The first subscriber of this round that could not have had a snapshot. It comes first in the next. */
+    private int firstUnserved;
 
     /** The same for an exchange that may have lost events. */
     public SocketHub(
@@ -139,59 +145,96 @@ public final class SocketHub implements AutoCloseable {
             while (!worker.isClosed()) {
                 pulse.beat();
                 long nowNs = System.nanoTime();
-                int nextFirst = round(nowNs, review(nowNs));
-                subscribers.forEach(subscriber -> subscriber.send(nowNs));
-                Collections.rotate(subscribers, -nextFirst);
-                awaitTick(nowNs, pace.gapNs(subscribers.size(), newEvents, System.nanoTime() - nowNs));
+                long newEvents = round(nowNs);
+                awaitRound(nowNs, pace.gapNs(subscribers.size(), newEvents));
             }
         }
         takeLeave();
     }
 
-    /** A request, or an event of any market, brings the next tick forward, as far as the gap allows. */
-    private void awaitTick(long lastNs, long gapNs) {
-        long leastNs = subscribers.isEmpty() ? TickPace.REST_NS : gapNs;
-        if (leastNs < TickPace.TICK_NS) {
-            Sleeper.current().sleep(lastNs + pace.longestGapNs(lastNs) - System.nanoTime());
+    /** A request, or an event of any market, brings the next round forward, as far as the gap allows. */
+    private void awaitRound(long lastNs, long gapNs) {
+        if (subscribers.isEmpty()) {
+            LockSupport.parkNanos(lastNs + TickPace.REST_NS - System.nanoTime());
+        } else {
+            Sleeper.current().sleep(lastNs + pace.longestGapNs(lastNs, subscribers.size()) - System.nanoTime());
+            LockSupport.parkNanos(lastNs + gapNs - System.nanoTime());
         }
-        LockSupport.parkNanos(lastNs + leastNs - System.nanoTime());
     }
 
-    /** Returns who comes first in the next round: the one after the last who could have had a snapshot. */
-    private int round(long nowNs, long bytesUnderWay) {
-        List<Tick> markets = ticks.apply(nowNs);
-        subscribers.forEach(subscriber -> guard(subscriber, Subscriber::begin));
-        int served = subscribers.size();
-        long pendingBytes = bytesUnderWay;
-        newEvents = 0;
+    /** Serves all sockets, a group at a time. Returns how many events the markets have applied since the last round. */
+    private long round(long roundNs) {
+        review(roundNs);
+        List<Tick> markets = ticks.apply(roundNs);
+        long newEvents = 0;
         for (Tick tick : markets) {
             tick.market.changes().listen();
-            long seqBefore = tick.seq;
-            long pending = pendingBytes;
-            served = Math.min(served, tick.market.read(() -> {
-                tick.begin(nowNs, pending, markets.size());
-                return gather(tick);
-            }));
-            pendingBytes = tick.pendingBytes;
-            newEvents += tick.seq - seqBefore;
-            if (tick.seq != seqBefore || tick.mayHaveMore()) {
-                pace.onActivity(nowNs);
-            }
+            tick.beginRound(roundNs);
+            newEvents -= tick.seq;
         }
-        subscribers.forEach(subscriber -> guard(subscriber, Subscriber::end));
-        return served;
+        int count = subscribers.size();
+        firstUnserved = count;
+        int from = 0;
+        do {
+            int to = Math.min(count, from + pace.groupSize());
+            LockSupport.parkNanos(nextTickNs - System.nanoTime());
+            serve(markets, from, to, roundNs);
+            from = to;
+        } while (from < count);
+        Collections.rotate(subscribers, -firstUnserved);
+        long encodingNs = 0;
+        for (Tick tick : markets) {
+            newEvents += tick.seq;
+            encodingNs += tick.encodingNs;
+        }
+        pace.onEncoded(count, encodingNs);
+        return newEvents;
     }
 
-    private int gather(Tick tick) {
+    /** One tick: gathers for a group at one moment of each market, then writes. */
+    private void serve(List<Tick> markets, int from, int to, long roundNs) {
+        long beginNs = System.nanoTime();
+        List<Subscriber> group = subscribers.subList(from, to);
+        group.forEach(subscriber -> guard(subscriber, Subscriber::begin));
+        long pendingBefore = pendingBytes;
+        long pausedNs = 0;
+        for (Tick tick : markets) {
+            long seqBefore = tick.seq;
+            int served = tick.market.read(() -> {
+                tick.begin(System.nanoTime(), pendingBytes, markets.size());
+                return gather(tick, group, to == subscribers.size());
+            });
+            pausedNs += System.nanoTime() - tick.nowNs;
+            firstUnserved = served < group.size() ? Math.min(firstUnserved, from + served) : firstUnserved;
+            pendingBytes = tick.pendingBytes;
+            if (tick.seq != seqBefore || tick.mayHaveMore()) {
+                pace.onActivity(roundNs);
+            }
+        }
+        // Of what was gathered, only the writes that do not end at once stay pending.
+        pendingBytes = pendingBefore;
+        for (Subscriber subscriber : group) {
+            guard(subscriber, Subscriber::end);
+            pendingBytes -= subscriber.link.pendingBytes();
+            subscriber.send(beginNs);
+            pendingBytes += subscriber.link.pendingBytes();
+        }
+        nextTickNs = pace.nextTickNs(beginNs, pausedNs, System.nanoTime() - beginNs, group.size());
+    }
+
+    /** Returns how many of the group could have had a snapshot. */
+    private int gather(Tick tick, List<Subscriber> group, boolean isLastGroup) {
         int served = 0;
-        for (Subscriber subscriber : subscribers) {
+        for (Subscriber subscriber : group) {
             served += tick.hasTimeForExtras() && tick.pendingBytes <= limits.pendingBytes() ? 1 : 0;
             guard(subscriber, each -> each.gather(tick));
             if (subscriber.link.isOpen()) {
                 guard(subscriber, each -> each.hold(tick));
             }
         }
-        tick.market.endRound();
+        if (isLastGroup) {
+            tick.market.endRound();
+        }
         return served;
     }
 
@@ -205,15 +248,15 @@ public final class SocketHub implements AutoCloseable {
         }
     }
 
-    /** Takes in new sockets, forgets closed ones, and frees memory that stuck ones hold; returns the bytes under way. */
-    private long review(long nowNs) {
+    /** Takes in new sockets, forgets closed ones, and frees memory that stuck ones hold. */
+    private void review(long nowNs) {
         for (Subscriber arrived = arrivals.poll(); arrived != null; arrived = arrivals.poll()) {
             subscribers.add(arrived);
         }
         int before = subscribers.size();
         subscribers.removeIf(subscriber -> subscriber.link.isGone());
         admitted.addAndGet(subscribers.size() - before);
-        long pendingBytes = subscribers.stream()
+        pendingBytes = subscribers.stream()
                 .mapToLong(subscriber -> subscriber.link.pendingBytes())
                 .sum();
         if (pendingBytes > limits.pendingBytes()) {
@@ -225,7 +268,6 @@ public final class SocketHub implements AutoCloseable {
                 }
             }
         }
-        return pendingBytes;
     }
 
     private void takeLeave() {
@@ -252,7 +294,7 @@ public final class SocketHub implements AutoCloseable {
                 }
                 subscriber.link.watch(nowNs);
             }
-            LockSupport.parkNanos(TickPace.TICK_NS);
+            LockSupport.parkNanos(TickPace.ROUND_NS);
         } while (!subscribers.isEmpty() && System.nanoTime() - beginNs < STUCK_NS);
         subscribers.forEach(subscriber -> subscriber.link.abort());
     }

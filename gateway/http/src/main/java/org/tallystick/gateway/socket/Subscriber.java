@@ -39,7 +39,7 @@ abstract class Subscriber {
         this.caller = caller;
     }
 
-    /** Begins a round, before any market is read. */
+    /** Begins its turn in a round, before any market is read. */
     void begin() {
         // One market needs nothing but its own turn.
     }
@@ -50,7 +50,7 @@ abstract class Subscriber {
     /** Names what it still needs of a market, also while its last write is under way. */
     abstract void hold(Tick tick);
 
-    /** Ends a round, after all markets were read. */
+    /** Ends its turn, after all markets were read. */
     void end() {
         // As at the beginning.
     }

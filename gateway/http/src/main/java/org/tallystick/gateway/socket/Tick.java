@@ -15,7 +15,7 @@ import org.tallystick.gateway.market.RecordedDay;
 import org.tallystick.gateway.market.Sparse;
 
 /**
- * One round over all sockets, at one moment of the market. Readers at the same place of a channel get the same bytes.
+ * One moment of the market, at which a group of sockets is served. Readers at the same place of a channel get the same bytes.
  * Snapshots, catching up and computed figures have a budget, so that they cannot hold up readers who are in step.
  */
 final class Tick {
@@ -40,7 +40,7 @@ final class Tick {
     /** Null for an exchange of one cluster. */
     final Integer shard;
 
-    long number;
+    long round;
     long nowNs = System.nanoTime();
     long seq;
     long timeNs;
@@ -48,12 +48,17 @@ final class Tick {
     HistoryStart start = HistoryStart.WHOLE;
     long beats;
     long pendingBytes;
+    /** The time that this round has spent on encoding. */
+    long encodingNs;
+
     private final Map<Wanted, Encoded> messages = new HashMap<>();
     private final Map<Long, byte[]> heartbeats = new HashMap<>();
     private final long startNs = nowNs;
     private long extraNs;
-    /** When the last tick began that may compute figures. If every tick did, they would use up the budget. */
+    /** When the last round began that may compute figures. If every round did, they would use up the budget. */
     private long computingNs = nowNs;
+
+    private boolean mayCompute;
 
     Tick(MarketState market, RecordedDay day, HistoryLoss loss, SocketLimits limits, Integer shard) {
         this.shard = shard;
@@ -63,11 +68,16 @@ final class Tick {
         this.limits = limits;
     }
 
+    void beginRound(long beginNs) {
+        round++;
+        encodingNs = 0;
+        mayCompute = beginNs - computingNs >= TickPace.ROUND_NS / 2;
+        computingNs = mayCompute ? beginNs : computingNs;
+    }
+
     /** The markets of a round share the time for extra work. */
     void begin(long beginNs, long pending, int markets) {
         extraNs = Math.min(EXTRA_BURST_NS, extraNs + (beginNs - nowNs) / EXTRA_SHARE / markets);
-        computingNs = beginNs - computingNs >= TickPace.TICK_NS / 2 ? beginNs : computingNs;
-        number++;
         nowNs = beginNs;
         beats = (beginNs - startNs) / HEARTBEAT_NS;
         timeNs = market.timeNs();
@@ -79,7 +89,7 @@ final class Tick {
         heartbeats.clear();
     }
 
-    /** Whether the next tick may have work that wakes nobody: behind a write, beyond the budget, or of a recorded day. */
+    /** Whether the next round may have work that wakes nobody: behind a write, beyond the budget, or of a recorded day. */
     boolean mayHaveMore() {
         return pendingBytes > 0 || !hasTimeForExtras() || day != null;
     }
@@ -88,9 +98,9 @@ final class Tick {
         return extraNs > 0;
     }
 
-    /** The update after an event, or the {@link #SNAPSHOT}; null where it must wait for a later tick. */
+    /** The update after an event, or the {@link #SNAPSHOT}; null where it must wait for a later round. */
     Encoded message(ChannelName name, Channel channel, long afterSeq, String gap, boolean isInStep) {
-        if (pendingBytes > (isInStep ? 2 : 1) * limits.pendingBytes() || channel.isComputed() && computingNs != nowNs) {
+        if (pendingBytes > (isInStep ? 2 : 1) * limits.pendingBytes() || channel.isComputed() && !mayCompute) {
             return null;
         }
         Wanted wanted = new Wanted(channel, name.ticker(), afterSeq, gap);
@@ -100,7 +110,9 @@ final class Tick {
             long beginNs = System.nanoTime();
             encoded = afterSeq == SNAPSHOT ? snapshot(name, channel, gap) : update(name, channel, afterSeq);
             messages.put(wanted, encoded);
-            extraNs -= isExtra ? System.nanoTime() - beginNs : 0;
+            long tookNs = System.nanoTime() - beginNs;
+            encodingNs += tookNs;
+            extraNs -= isExtra ? tookNs : 0;
         }
         return encoded;
     }

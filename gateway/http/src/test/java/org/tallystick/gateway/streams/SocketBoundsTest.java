@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tallystick.codecs.types.InstrumentKind;
@@ -80,6 +81,31 @@ class SocketBoundsTest {
             }
             assertEquals(2 * orders, reader.list("fills").size());
             assertEquals(orders, reader.list("trades ELM").size());
+        }
+    }
+
+    /** So many readers are served in several groups, each at its own moment of the market. */
+    @Test
+    void shouldSendEachOfManyReadersEveryTradeOfBurstsThatExceedTheWindow() throws Exception {
+        try (StreamServer server = new StreamServer(day, 60, SocketLimits.DEFAULT)) {
+            List<Watcher> readers =
+                    Stream.generate(() -> server.watch(null)).limit(70).toList();
+            readers.forEach(reader -> reader.subscribe("book ELM", "trades ELM"));
+            for (int burst = 1; burst <= 3; burst++) {
+                for (int i = 0; i < 100; i++) {
+                    day.sell(1).limit(10_00).send();
+                }
+                day.buy(100).limit(10_00).send();
+                day.buy(1).limit(9_00).send();
+                server.catchUp();
+            }
+
+            for (Watcher reader : readers) {
+                server.awaitDelivery(reader);
+                assertEquals(300, reader.list("trades ELM").size());
+                assertEquals(readers.get(0).list("trades ELM"), reader.list("trades ELM"));
+                assertEquals(List.of("bids 900 3 3"), reader.book("book ELM"));
+            }
         }
     }
 
