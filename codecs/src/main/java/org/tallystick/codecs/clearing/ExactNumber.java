@@ -151,15 +151,24 @@ public final class ExactNumber {
 
     /** Writes it as the schemas have wide numbers; an {@link ArithmeticException} if it needs more than their 256 bits. */
     public void write(MutableDirectBuffer buffer, int offset) {
-        if (big != null && big.bitLength() >= ENCODED_LENGTH * Byte.SIZE) {
+        if (big != null) {
+            writeBig(buffer, offset);
+            return;
+        }
+        long sign = small >> Long.SIZE - 1;
+        buffer.putLong(offset, small, LITTLE_ENDIAN);
+        // The bytes of a sign are the same in either order.
+        buffer.putLong(offset + Long.BYTES, sign);
+        buffer.putLong(offset + 2 * Long.BYTES, sign);
+        buffer.putLong(offset + 3 * Long.BYTES, sign);
+    }
+
+    private void writeBig(MutableDirectBuffer buffer, int offset) {
+        if (big.bitLength() >= ENCODED_LENGTH * Byte.SIZE) {
             throw new ArithmeticException(big + " needs more than 256 bits");
         }
         for (int at = 0; at < ENCODED_LENGTH; at += Long.BYTES) {
-            long word = at == 0 ? small : small >> Long.SIZE - 1;
-            buffer.putLong(
-                    offset + at,
-                    big == null ? word : big.shiftRight(at * Byte.SIZE).longValue(),
-                    LITTLE_ENDIAN);
+            buffer.putLong(offset + at, big.shiftRight(at * Byte.SIZE).longValue(), LITTLE_ENDIAN);
         }
     }
 

@@ -3,11 +3,19 @@ package org.tallystick.engine.index;
 import java.util.Arrays;
 import java.util.function.LongBinaryOperator;
 
-/** A priority queue of numbers, without boxing. It keeps its memory. */
+/**
+ * A priority queue of numbers, without boxing. It keeps its memory. Numbers that come in order, as from a walk by id, cost
+ * one comparison each.
+ */
 public final class LongHeap {
     private final LongBinaryOperator comparator;
     private long[] values;
     private int size;
+
+    /** Whether the values are sorted from {@link #head} on. Otherwise they are a heap, and the head is 0. */
+    private boolean isSorted = true;
+
+    private int head;
 
     /** The comparator is negative where its first argument comes first. */
     public LongHeap(int capacity, LongBinaryOperator comparator) {
@@ -21,24 +29,40 @@ public final class LongHeap {
 
     public void clear() {
         size = 0;
+        head = 0;
+        isSorted = true;
     }
 
     public void add(long value) {
+        if (head > 0) {
+            // Sorted values are a heap too.
+            System.arraycopy(values, head, values, 0, size);
+            head = 0;
+            isSorted = false;
+        }
         if (size == values.length) {
             values = Arrays.copyOf(values, 2 * size + 1);
         }
-        raise(size++, value);
+        isSorted = size == 0 || isSorted && comparator.applyAsLong(value, values[size - 1]) >= 0;
+        if (isSorted) {
+            values[size++] = value;
+        } else {
+            raise(size++, value);
+        }
     }
 
     /** Of a queue that is not empty. */
     public long first() {
-        return values[0];
+        return values[head];
     }
 
     /** Takes the first. The gap sinks to the bottom before it is filled, which halves the comparisons. */
     public long remove() {
-        long first = values[0];
         size--;
+        if (isSorted) {
+            return values[head++];
+        }
+        long first = values[0];
         int gap = 0;
         while (2 * gap + 1 < size) {
             int left = 2 * gap + 1;

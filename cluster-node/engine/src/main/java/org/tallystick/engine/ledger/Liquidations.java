@@ -13,7 +13,6 @@ import org.tallystick.codecs.clearing.Contract;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.PositionCause;
 import org.tallystick.codecs.types.TransferKind;
-import org.tallystick.engine.index.LongHeap;
 import org.tallystick.engine.request.EngineClock;
 import org.tallystick.engine.request.NewOrder;
 
@@ -32,7 +31,7 @@ public final class Liquidations {
     private final LedgerEvents.Cause cause = new LedgerEvents.Cause();
     private final LedgerEvents.Closing closing = new LedgerEvents.Closing();
     private final LedgerEvents.HouseSums sums = new LedgerEvents.HouseSums();
-    private final LongHeap opposite = new LongHeap(0, (first, second) -> compareSparePerLot((int) first, (int) second));
+    private final DeleveragingQueue opposite;
 
     // The liquidated accounts that may get a refund, and what each was charged beyond its fee.
     private final IntArrayList depositors = new IntArrayList();
@@ -49,6 +48,7 @@ public final class Liquidations {
         this.ledger = ledger;
         balances = ledger.balances();
         positions = ledger.positions();
+        opposite = new DeleveragingQueue(positions);
         this.events = events;
         this.clock = clock;
         this.sessions = sessions;
@@ -60,18 +60,21 @@ public final class Liquidations {
         cause.set(instrument.id(), NewOrder.ABSENT);
         sums.charges = 0;
         for (int id = index.nextId(HOUSE); id != 0; id = index.nextId(id)) {
-            int each = index.row(id);
-            if (positions.direction(each) != 0
-                    && positions
-                            .backing(each, closing.money)
-                            .atMost(positions.spare(each, scratch))
-                            .isBelow(positions.operand(each, MAINTENANCE))) {
-                closed.set(id);
-                liquidate(instrument, each);
-            } else if (positions.hasOrders(each)
-                    && balances.available(positions.balance(each), scratch).signum() < 0) {
-                called.set(id);
-            }
+            check(instrument, index.row(id), closed, called);
+        }
+    }
+
+    private void check(ClearedInstrument instrument, int each, BitSet closed, BitSet called) {
+        if (positions.direction(each) != 0
+                && positions
+                        .backing(each, closing.money)
+                        .atMost(positions.spare(each, scratch))
+                        .isBelow(positions.operand(each, MAINTENANCE))) {
+            closed.set(positions.accountId(each));
+            liquidate(instrument, each);
+        } else if (positions.hasOrders(each)
+                && balances.available(positions.balance(each), scratch).signum() < 0) {
+            called.set(positions.accountId(each));
         }
     }
 
@@ -202,39 +205,24 @@ public final class Liquidations {
         if (positions.get(house, LOTS, sums.deleveraged).signum() == 0) {
             return;
         }
-        RowIndex index = instrument.positions();
-        for (int id = index.nextId(HOUSE); id != 0; id = index.nextId(id)) {
-            int each = index.row(id);
-            if (positions.direction(each) == -positions.direction(house)) {
-                opposite.add(each);
-            }
-        }
+        opposite.fill(instrument.positions(), -positions.direction(house));
         closing.ticks = sums.ticks;
         closing.charge = 0;
         while (positions.direction(house) != 0 && !opposite.isEmpty()) {
-            int position = (int) opposite.remove();
-            deleveraged.set(positions.accountId(position));
-            positions.spare(position, closing.money);
-            positions
-                    .get(position, LOTS, closing.lots)
-                    .abs()
-                    .atMost(positions.get(house, LOTS, scratch).abs());
-            describe(position);
-            events.deleveraged(instrument, position, closing);
-            handToHouse(instrument, position, PositionCause.DELEVERAGING);
+            deleverage(instrument, opposite.remove(), deleveraged);
         }
-        opposite.clear();
     }
 
-    /** Both positions are long, or both short. */
-    private int compareSparePerLot(int first, int second) {
-        int order = positions
-                        .spare(first, scratch)
-                        .multiply(positions.operand(second, LOTS))
-                        .subtract(positions.spare(second, other).multiply(positions.operand(first, LOTS)))
-                        .signum()
-                * positions.direction(first);
-        return order == 0 ? Integer.compare(positions.accountId(first), positions.accountId(second)) : order;
+    private void deleverage(ClearedInstrument instrument, int position, BitSet deleveraged) {
+        deleveraged.set(positions.accountId(position));
+        positions.spare(position, closing.money);
+        positions
+                .get(position, LOTS, closing.lots)
+                .abs()
+                .atMost(positions.get(instrument.house().row, LOTS, scratch).abs());
+        describe(position);
+        events.deleveraged(instrument, position, closing);
+        handToHouse(instrument, position, PositionCause.DELEVERAGING);
     }
 
     /** Books what the liquidation account has spent of the budget, and throws if it has kept a position or spent more. */

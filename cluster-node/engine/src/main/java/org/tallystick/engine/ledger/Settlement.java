@@ -13,7 +13,10 @@ import org.tallystick.codecs.types.TransferKind;
 import org.tallystick.engine.index.RecentTrades;
 import org.tallystick.engine.request.NewOrder;
 
-/** The part of a settlement cycle that collects losses and distributes gains. {@link Liquidations} and the market do the rest. */
+/**
+ * The part of a settlement cycle that collects losses and distributes gains. {@link Liquidations} and the market do the
+ * rest. A loop over positions runs too seldom to be compiled in time, so each loop only calls a method for one position.
+ */
 public final class Settlement {
     private static final long ABSENT = NewOrder.ABSENT;
 
@@ -116,23 +119,26 @@ public final class Settlement {
         positions.get(instrument.house().row, LOTS, allLots);
         positions.get(instrument.house().row, SETTLED_VALUE, allValues);
         for (int id = index.nextId(HOUSE); id != 0; id = index.nextId(id)) {
-            int each = index.row(id);
-            allLots.add(positions.operand(each, LOTS));
-            allValues.add(positions.operand(each, SETTLED_VALUE));
-            if (findDue(instrument, each).signum() >= 0) {
-                sums.gains.add(due);
-                continue;
-            }
-            sums.losses.add(due.negate());
-            long paid = positions.spare(each, scratch).atLeastZero().atMost(due).saturated();
-            ledger.transfer(positions.balance(each), instrument.quote().settlement.row, paid, kind, cause);
-            if (due.isAbove(paid)) {
-                leaveUnpaid(instrument, id, paid);
-            }
+            collect(instrument, index.row(id));
         }
         if (allLots.signum() != 0 || allValues.signum() != 0) {
             throw new IllegalStateException("the ledger does not balance: the positions of instrument "
                     + instrument.id() + " sum to " + allLots + " lots, settled at " + allValues);
+        }
+    }
+
+    private void collect(ClearedInstrument instrument, int each) {
+        allLots.add(positions.operand(each, LOTS));
+        allValues.add(positions.operand(each, SETTLED_VALUE));
+        if (findDue(instrument, each).signum() >= 0) {
+            sums.gains.add(due);
+            return;
+        }
+        sums.losses.add(due.negate());
+        long paid = positions.spare(each, scratch).atLeastZero().atMost(due).saturated();
+        ledger.transfer(positions.balance(each), instrument.quote().settlement.row, paid, kind, cause);
+        if (due.isAbove(paid)) {
+            leaveUnpaid(instrument, positions.accountId(each), paid);
         }
     }
 
@@ -159,18 +165,21 @@ public final class Settlement {
         RowIndex index = instrument.positions();
         boolean isShort = sums.gains.isAbove(money);
         for (int id = index.nextId(HOUSE); id != 0; id = index.nextId(id)) {
-            int each = index.row(id);
-            if (findDue(instrument, each).signum() > 0) {
-                long paid = (isShort ? scratch.set(due).multiply(money).divide(sums.gains) : due).saturated();
-                ledger.transfer(instrument.quote().settlement.row, positions.balance(each), paid, kind, cause);
-                if (isShort) {
-                    events.haircutApplied(instrument, id, due, paid);
-                }
-            }
-            positions.set(each, SETTLED_VALUE, instrument.value(each, scratch));
-            instrument.revalue(each);
-            ledger.closeIfEmpty(instrument, each);
+            distribute(instrument, index.row(id), money, isShort);
         }
+    }
+
+    private void distribute(ClearedInstrument instrument, int each, long money, boolean isShort) {
+        if (findDue(instrument, each).signum() > 0) {
+            long paid = (isShort ? scratch.set(due).multiply(money).divide(sums.gains) : due).saturated();
+            ledger.transfer(instrument.quote().settlement.row, positions.balance(each), paid, kind, cause);
+            if (isShort) {
+                events.haircutApplied(instrument, positions.accountId(each), due, paid);
+            }
+        }
+        positions.set(each, SETTLED_VALUE, instrument.value(each, scratch));
+        instrument.revalue(each);
+        ledger.closeIfEmpty(instrument, each);
     }
 
     /** Works out what all positions need, without moving money. The losses of their orders must then be counted again. */

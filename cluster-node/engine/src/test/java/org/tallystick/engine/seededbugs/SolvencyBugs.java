@@ -82,7 +82,10 @@ final class SolvencyBugs {
                 .in("market/DistressedOrders.java", "call(instrument, ofCalled);", "");
         bug(bugs, "the richest short is deleveraged first")
                 .fromSeed(6)
-                .in("ledger/Liquidations.java", "* positions.direction(first)", "");
+                .in(
+                        "ledger/DeleveragingQueue.java",
+                        "order == 0 ? first - second : order",
+                        "(order == 0 ? first - second : order) * positions.direction(positionOf(first))");
         bug(bugs, "the budget does not renew")
                 .fromSeed(45)
                 .in("ledger/LiquidationBudget.java", "nowNs / DAY_NS == day ? spent : 0", "spent");
