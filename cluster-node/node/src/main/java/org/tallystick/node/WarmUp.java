@@ -106,6 +106,9 @@ final class WarmUp {
         }
         awaitLeader();
         cluster.node(cluster.leader()).requestSnapshot();
+        // Crashes come last, so that a warm-up that runs out of time has spent it on the path of orders.
+        trade(mostCommands * 4 / 5 - answered());
+        traders.crashFutures();
         trade(mostCommands);
     }
 

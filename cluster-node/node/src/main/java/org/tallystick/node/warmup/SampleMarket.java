@@ -34,23 +34,28 @@ final class SampleMarket {
     static final long PRICE = 100_000;
     static final long ABSENT = Long.MIN_VALUE;
 
-    private static final int CASH = 5;
-    private static final int COIN = 6;
+    static final int CASH = 5;
+    static final int COIN = 6;
+
     private static final long MAX_QUANTITY = 1_000_000;
     private static final int BOUND = 32;
 
-    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
-    private final List<byte[]> definitions = new ArrayList<>();
+    /** Where a command is encoded before it is added. */
+    final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
 
-    private SampleMarket() {}
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final List<byte[]> commands = new ArrayList<>();
 
     /** The operator's first commands, without their command headers. */
     static List<byte[]> definitions() {
         SampleMarket market = new SampleMarket();
         market.defineInstruments();
         market.defineAccounts();
-        return market.definitions;
+        return market.commands;
+    }
+
+    List<byte[]> commands() {
+        return commands;
     }
 
     static String nameOf(int participant) {
@@ -69,7 +74,7 @@ final class SampleMarket {
                 .ringBytesTotal(8 << 20)
                 .maxInstruments(BOUND)
                 .maxParticipants(BOUND)
-                .maxAccounts(BOUND)
+                .maxAccounts(BOUND + 2 * SampleCycles.PAIRS)
                 .maxSessions(BOUND)
                 .maxConnections(BOUND)
                 .shard(0)
@@ -78,8 +83,12 @@ final class SampleMarket {
                 .operator(nameOf(OPERATOR));
     }
 
-    static OperatorCommand mark(long price) {
-        return OperatorCommand.of("MarkRequest").set("instrumentId", FUTURE).set("price", price);
+    static OperatorCommand mark(int future, long price) {
+        return OperatorCommand.of("MarkRequest").set("instrumentId", future).set("price", price);
+    }
+
+    void expire(int future, long price) {
+        add(OperatorCommand.of("FinalPriceRequest").set("instrumentId", future).set("price", price));
     }
 
     private void defineInstruments() {
@@ -91,16 +100,24 @@ final class SampleMarket {
         }
         defineUncleared(UNCLEARED);
         defineCleared(SPOT, ClearingTerms.spot(COIN, CASH, 100, 200));
-        List<ClearingTerms.Tier> tiers = List.of(new ClearingTerms.Tier(0, 100_000, 50_000));
-        defineCleared(FUTURE, ClearingTerms.derivative(ClearingKind.FUTURE, CASH, 100, 200, tiers));
+        defineFuture(FUTURE);
         defineUncleared(ADVANCED);
         for (int instrument = UNCLEARED; instrument <= ADVANCED; instrument++) {
-            add(new TradingPhaseRequestEncoder()
-                    .wrapAndApplyHeader(buffer, 0, header)
-                    .instrumentId(instrument)
-                    .phase(TradingPhase.CONTINUOUS));
+            open(instrument);
         }
-        add(mark(PRICE));
+        add(mark(FUTURE, PRICE));
+    }
+
+    void defineFuture(int instrument) {
+        List<ClearingTerms.Tier> tiers = List.of(new ClearingTerms.Tier(0, 100_000, 50_000));
+        defineCleared(instrument, ClearingTerms.derivative(ClearingKind.FUTURE, CASH, 100, 200, tiers));
+    }
+
+    void open(int instrument) {
+        add(new TradingPhaseRequestEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .instrumentId(instrument)
+                .phase(TradingPhase.CONTINUOUS));
     }
 
     private void defineUncleared(int instrument) {
@@ -140,30 +157,38 @@ final class SampleMarket {
             add(message);
         }
         for (int account = 1; account <= 2 * PARTICIPANTS; account++) {
-            add(new AccountDefinitionEncoder()
-                    .wrapAndApplyHeader(buffer, 0, header)
-                    .accountId(account)
-                    .participantId((account + 1) / 2)
-                    .name(account == 1 ? "" : "account-" + account));
+            defineAccount(account, (account + 1) / 2);
             for (int asset = CASH; asset <= COIN; asset++) {
-                add(OperatorCommand.of("DepositRequest")
-                        .set("assetId", asset)
-                        .set("accountId", account)
-                        .set("amount", 1_000_000_000_000L));
+                deposit(asset, account, 1_000_000_000_000L);
             }
         }
     }
 
-    private void add(OperatorCommand command) {
+    void defineAccount(int account, int participant) {
+        add(new AccountDefinitionEncoder()
+                .wrapAndApplyHeader(buffer, 0, header)
+                .accountId(account)
+                .participantId(participant)
+                .name(account == 1 ? "" : "account-" + account));
+    }
+
+    void deposit(int asset, int account, long amount) {
+        add(OperatorCommand.of("DepositRequest")
+                .set("assetId", asset)
+                .set("accountId", account)
+                .set("amount", amount));
+    }
+
+    void add(OperatorCommand command) {
         add(command.encode(buffer, 0));
     }
 
-    private void add(MessageEncoderFlyweight message) {
+    void add(MessageEncoderFlyweight message) {
         add(message.limit());
     }
 
     private void add(int length) {
-        definitions.add(Arrays.copyOf(buffer.byteArray(), length));
+        commands.add(Arrays.copyOf(buffer.byteArray(), length));
         buffer.setMemory(0, length, (byte) 0);
     }
 }

@@ -45,7 +45,7 @@ final class SampleOrders {
     /** Writes the next command, but for its command header, and returns its length. */
     int next(MutableDirectBuffer buffer, long timeNs) {
         if (participant == SampleMarket.OPERATOR && oneIn(1_000)) {
-            return SampleMarket.mark(SampleMarket.PRICE + random.nextInt(LEVELS))
+            return SampleMarket.mark(SampleMarket.FUTURE, SampleMarket.PRICE + random.nextInt(LEVELS))
                     .encode(buffer, 0);
         }
         int slot = random.nextInt(SLOTS);

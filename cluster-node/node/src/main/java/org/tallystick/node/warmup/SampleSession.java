@@ -42,6 +42,9 @@ final class SampleSession implements EgressListener {
     private static final int WINDOW = 256;
     private static final int RESENT_REPORTS = 20;
 
+    /** Only the operator's session sends them. */
+    final SampleCycles cycles = new SampleCycles();
+
     private final UnsafeBuffer out = new UnsafeBuffer(new byte[MessageLimits.MAX_CLIENT_MESSAGE_LENGTH]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final MessageHeaderDecoder received = new MessageHeaderDecoder();
@@ -146,6 +149,8 @@ final class SampleSession implements EgressListener {
             byte[] definition = definitions.get((int) nextSeq - 1);
             out.putBytes(0, definition);
             length = definition.length;
+        } else if (participant == SampleMarket.OPERATOR && cycles.hasNext()) {
+            length = cycles.next(out);
         } else {
             length = orders.next(out, epochNs());
         }

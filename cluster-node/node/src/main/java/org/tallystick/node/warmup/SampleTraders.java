@@ -72,6 +72,11 @@ public final class SampleTraders implements AutoCloseable {
         sent += count;
     }
 
+    /** Has the operator crash futures, in place of its next orders. */
+    public void crashFutures() {
+        sessions.get(0).cycles.playAll();
+    }
+
     public boolean haveAllTraded() {
         return sessions.size() == SampleMarket.PARTICIPANTS && sessions.stream().allMatch(each -> each.answered() > 0);
     }

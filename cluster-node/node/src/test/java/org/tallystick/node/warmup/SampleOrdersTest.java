@@ -1,6 +1,7 @@
 package org.tallystick.node.warmup;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import org.tallystick.codecs.entry.CommandHeaderEncoder;
 import org.tallystick.codecs.entry.EstablishEncoder;
 import org.tallystick.codecs.entry.ExecutionReportDecoder;
 import org.tallystick.codecs.entry.GenesisEncoder;
+import org.tallystick.codecs.entry.LiquidationReportDecoder;
 import org.tallystick.codecs.entry.MassCancelRequestEncoder;
 import org.tallystick.codecs.entry.MassQuoteEncoder;
 import org.tallystick.codecs.entry.MessageHeaderDecoder;
@@ -80,6 +82,23 @@ class SampleOrdersTest {
         assertTrue(plain > COMMANDS * 0.9, plain + " commands fit a row");
     }
 
+    @Test
+    void shouldLiquidateDeleverageAndExpireInEachCrash() {
+        openMarket();
+        SampleCycles cycles = new SampleCycles();
+        cycles.playAll();
+        while (cycles.hasNext()) {
+            command(cycles.next(message));
+        }
+
+        int pairs = SampleCycles.CRASHES * SampleCycles.PAIRS;
+        assertFalse(seen.containsKey("plain REJECTED"), seen::toString);
+        assertTrue(seen.get("position CLOSE_OUT") > pairs * 0.7, seen::toString);
+        assertTrue(seen.get("position DELEVERAGING") > pairs * 0.6, seen::toString);
+        assertTrue(seen.get("position EXPIRY") > pairs * 0.4, seen::toString);
+        assertTrue(seen.get("CLOSE_OUT") >= SampleCycles.CRASHES, seen::toString);
+    }
+
     private void openMarket() {
         String name = SampleMarket.nameOf(SampleMarket.OPERATOR);
         UnsafeBuffer principal = new UnsafeBuffer(name.getBytes(StandardCharsets.US_ASCII));
@@ -124,6 +143,9 @@ class SampleOrdersTest {
         for (long seq = first; engine.pollReport(1, seq, report); seq++) {
             if (header.wrap(report, 0).templateId() == ExecutionReportDecoder.TEMPLATE_ID) {
                 count(template, new ExecutionReportDecoder().wrapAndApplyHeader(report, 0, header));
+            } else if (header.templateId() == LiquidationReportDecoder.TEMPLATE_ID) {
+                LiquidationReportDecoder closed = new LiquidationReportDecoder().wrapAndApplyHeader(report, 0, header);
+                seen.merge("position " + closed.positionCause(), 1, Integer::sum);
             }
         }
     }
