@@ -62,13 +62,13 @@ final class TradingPlan {
                 + " commands, 2 can trade, and the others add or cancel a resting order";
     }
 
-    /** The terminal commands that list the instruments. */
+    /** The terminal commands that list the instruments. A baseline of 0.5.0 protects them only if it is told to. */
     static List<String> listing() {
         List<String> commands = new ArrayList<>(List.of("money asset USD 6"));
         for (String symbol : SYMBOLS) {
             commands.add("money asset " + symbol + "-SHARE 0");
             commands.add("instrument add " + symbol + " --base " + symbol + "-SHARE --quote USD"
-                    + " --maker-fee 0.01 --taker-fee 0.02 --reference 100");
+                    + " --maker-fee 0.01 --taker-fee 0.02 --protect --reference 100");
         }
         return commands;
     }
