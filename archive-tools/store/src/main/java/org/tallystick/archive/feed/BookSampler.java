@@ -18,6 +18,7 @@ import org.tallystick.codecs.events.FrameHeaderDecoder;
 import org.tallystick.codecs.events.InstrumentDefinedDecoder;
 import org.tallystick.codecs.events.InstrumentDelistedDecoder;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
+import org.tallystick.codecs.events.TransferBookedDecoder;
 import org.tallystick.codecs.schema.Names;
 import org.tallystick.codecs.schema.WireField;
 import org.tallystick.codecs.schema.WireSchema;
@@ -60,7 +61,9 @@ final class BookSampler {
     }
 
     void onEvent(long seq, int topic, int templateId, DirectBuffer buffer, int offset, int length) {
-        market.input().onEvent(seq, topic, templateId, buffer, offset, length);
+        // Most events are transfers, and no book depends on a balance.
+        int needed = templateId == TransferBookedDecoder.TEMPLATE_ID ? 0 : length;
+        market.input().onEvent(seq, topic, templateId, buffer, offset, needed);
         if (templateId == InstrumentDefinedDecoder.TEMPLATE_ID || templateId == InstrumentDelistedDecoder.TEMPLATE_ID) {
 
             WireField id = WireSchema.events().message(templateId).field("instrumentId");

@@ -44,7 +44,7 @@ final class ColumnEncoder implements AutoCloseable {
     static final int DECIMAL_LENGTH = 9;
 
     /** The pages are packed already, and stronger compression saves little for its time. */
-    private static final int ZSTD_LEVEL = -1;
+    private static final int ZSTD_LEVEL = -5;
 
     private static final int SLAB_LENGTH = 1024;
     private static final int PAGE_LENGTH = 1 << 20;

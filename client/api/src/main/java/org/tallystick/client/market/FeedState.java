@@ -245,12 +245,15 @@ final class FeedState implements EventHandler {
         for (int at = 0; at < waitingBytes; at += PREFIX + waiting.getInt(at)) {
             seq++;
             int length = waiting.getInt(at);
-            tellEvent(
-                    waiting.getInt(at + Integer.BYTES),
-                    apply(waiting, at + PREFIX, length),
-                    waiting,
-                    at + PREFIX,
-                    length);
+            // A source that has no use for an event passes it without bytes.
+            if (length > 0) {
+                tellEvent(
+                        waiting.getInt(at + Integer.BYTES),
+                        apply(waiting, at + PREFIX, length),
+                        waiting,
+                        at + PREFIX,
+                        length);
+            }
         }
         if (waiting.capacity() > MOST_KEPT_BYTES) {
             waiting.wrap(new byte[0]);
