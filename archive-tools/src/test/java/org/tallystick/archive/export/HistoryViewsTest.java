@@ -2,6 +2,7 @@ package org.tallystick.archive.export;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tallystick.archive.export.StoreExportContract.rows;
@@ -115,10 +116,11 @@ final class HistoryViewsTest {
                 Connection tables = connect(export(day, folder.resolve("own.duckdb")))) {
             List<String> relations = new ArrayList<>(rows(
                     tables, "SELECT table_name FROM information_schema.tables WHERE table_name <> 'export_row_count'"));
+            String columns = "SELECT table_name, column_name, data_type FROM information_schema.columns"
+                    + " WHERE table_name <> 'export_row_count' ORDER BY table_name, ordinal_position";
+            assertEquals(rows(tables, columns), rows(views, columns));
             relations.addAll(List.of("candles(60)", "activity(60)"));
             for (String relation : relations) {
-                String columns = "SELECT column_name, column_type FROM (DESCRIBE FROM " + relation + ")";
-                assertEquals(rows(tables, columns), rows(views, columns), relation);
                 String all = "FROM " + relation + " ORDER BY ALL";
                 assertEquals(rows(tables, all), rows(views, all), relation);
             }
@@ -182,9 +184,12 @@ final class HistoryViewsTest {
             assertEquals(List.of("VIEW"), typeOfOrders(file));
             assertFalse(Files.exists(folder.resolve("export_before_1.duckdb")));
             assertIsClean(day, RowStore.at("duckdb:" + file));
+
+            assertEquals(file.toRealPath(), ExportViews.leftOver(gateway.history), "retention must wait");
+            export(day, file);
+            assertNull(ExportViews.leftOver(gateway.history));
         }
 
-        export(day, file);
         assertEquals(List.of("BASE TABLE"), typeOfOrders(file));
         Files.move(folder.resolve("gateway-1"), folder.resolve("gone"));
         assertIsClean(day, RowStore.at("duckdb:" + file));

@@ -29,6 +29,7 @@ final class Editions {
 
     private static final String CHECKPOINT = "checkpoint.csv";
     private static final String LATER = "later";
+    private static final String FILE = "file.txt";
 
     private final Path directory;
 
@@ -71,6 +72,18 @@ final class Editions {
         note(edition, state.manifest().checkpoint());
         AtomicFile.force(edition.resolve(CHECKPOINT));
         return new ViewFile.Sources(listed, edition.resolve(LATER), edition.resolve(CHECKPOINT));
+    }
+
+    void noteFile(Path views) throws IOException {
+        if (!views.equals(file())) {
+            AtomicFile.of(directory.resolve(FILE), AtomicFile.DRAFT).forced().write(directory.relativize(views).toString());
+        }
+    }
+
+    /** {@return the file that has or had the views; null if there never was one} */
+    Path file() throws IOException {
+        Path note = directory.resolve(FILE);
+        return Files.exists(note) ? directory.resolve(Files.readString(note)).normalize() : null;
     }
 
     /** DuckDB refuses a pattern that matches no file. */

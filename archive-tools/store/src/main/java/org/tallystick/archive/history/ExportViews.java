@@ -82,7 +82,7 @@ public final class ExportViews {
         // Shards take turns, also those of other gateways.
         synchronized (ExportViews.class) {
             try (FileChannel turn =
-                    FileChannel.open(Path.of(file + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                    FileChannel.open(ViewFile.turnOf(file), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 turn.lock();
                 mayNeedOtherDecimals |= isLast;
                 if (views.isInUse()) {
@@ -108,6 +108,7 @@ public final class ExportViews {
         ViewFile.Sources sources;
         synchronized (folder) {
             sources = editions.add(folder.state(), folder.scratch("empty"));
+            editions.noteFile(file);
             isStale = false;
             hasGrown = false;
             mayNeedOtherDecimals = false;
@@ -139,6 +140,20 @@ public final class ExportViews {
             AtomicFile.renameForced(next, file);
             log.accept(file + " now has views of the history");
         }
+    }
+
+    /**
+     * For a gateway that keeps no views: returns the file whose views still need all rows of its history, or null. Once there is
+     * none, it deletes what the views have held back from merges.
+     */
+    public static Path leftOver(HistoryFolder folder) throws IOException {
+        Editions editions = new Editions(folder.directory());
+        Path file = editions.file();
+        if (file != null && Files.exists(file) && Files.exists(ViewFile.turnOf(file))) {
+            return file;
+        }
+        editions.deleteAll();
+        return null;
     }
 
     /** Fails the queries of a history that is about to be replaced. */

@@ -154,6 +154,11 @@ final class DuckDbStore extends RowStore {
         run("SET checkpoint_threshold = '0KB'");
         if (wanted.equals(ExportOptions.ALL)) {
             ViewFile.turnIntoTables(this);
+            try {
+                Files.deleteIfExists(ViewFile.turnOf(file.toRealPath()));
+            } catch (IOException e) {
+                throw new SQLException(e.getMessage(), e);
+            }
         }
     }
 

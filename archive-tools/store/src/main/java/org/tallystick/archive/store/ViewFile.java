@@ -52,6 +52,11 @@ public final class ViewFile {
         this.shard = shard;
     }
 
+    /** {@return the file whose lock gives a writer of the views its turn} It is deleted when the views become tables. */
+    public static Path turnOf(Path file) {
+        return Path.of(file + ".lock");
+    }
+
     /** {@return a row of the table of the checkpoint, as CSV} */
     public static String line(ExportCheckpoint at) {
         return String.join(

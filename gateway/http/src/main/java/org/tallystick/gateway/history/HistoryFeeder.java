@@ -319,7 +319,7 @@ final class HistoryFeeder {
             long previousNs = deletedNs;
             deletedNs = beforeNs;
             store.retain(retention -> {
-                if (retention.deleteBefore(beforeNs)) {
+                if (upkeep.mayDelete() && retention.deleteBefore(beforeNs)) {
                     deletedNs = previousNs;
                     retentionRestsUntilNs = 2 * System.nanoTime() - beginNs;
                 }

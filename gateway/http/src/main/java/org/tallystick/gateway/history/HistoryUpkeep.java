@@ -30,6 +30,7 @@ final class HistoryUpkeep {
     private final ExportViews views;
     private volatile Running running;
     private boolean hasRetired;
+    private boolean hasNamedViews;
     private String lastFailure;
 
     /** The export may be null. */
@@ -45,6 +46,16 @@ final class HistoryUpkeep {
 
     boolean hasExport() {
         return views != null && folder.isWriter();
+    }
+
+    /** {@return whether old rows may be deleted} An export that was views of them must have copied them first. */
+    boolean mayDelete() throws IOException {
+        Path viewed = ExportViews.leftOver(folder);
+        if (viewed != null && !hasNamedViews) {
+            hasNamedViews = true;
+            log.accept("no old rows are deleted while " + viewed + " has views of them. An export into that file copies them. Or delete the file");
+        }
+        return viewed == null;
     }
 
     /** {@return the ending for the name of what is set aside} */
