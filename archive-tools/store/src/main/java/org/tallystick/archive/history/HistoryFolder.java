@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -54,8 +55,8 @@ public final class HistoryFolder implements AutoCloseable {
     public static final class LostManifestException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        LostManifestException(String message) {
-            super(message);
+        LostManifestException(String message, Throwable cause) {
+            super(message, cause);
         }
     }
 
@@ -108,7 +109,7 @@ public final class HistoryFolder implements AutoCloseable {
         if (isWriter && Files.notExists(file)) {
             Files.createDirectories(directory);
             if (names().stream().anyMatch(name -> !name.startsWith(Manifest.FILE))) {
-                throw new LostManifestException(file + " is missing");
+                throw new LostManifestException(file + " is missing", null);
             }
             Manifest.empty().write(file);
             AtomicFile.force(directory.getParent());
@@ -146,7 +147,7 @@ public final class HistoryFolder implements AutoCloseable {
             if (!attributes.equals(readAttributes)) {
                 Manifest manifest = Manifest.read(file);
                 if (manifest == null) {
-                    throw new LostManifestException(file + " is damaged");
+                    throw new LostManifestException(file + " is damaged", null);
                 }
                 Map<Segment.Entry, Segment> known = new HashMap<>();
                 state.segments.forEach(segment -> known.put(segment.entry(), segment));
@@ -158,7 +159,7 @@ public final class HistoryFolder implements AutoCloseable {
                 readAttributes = attributes;
             }
         } catch (NoSuchFileException e) {
-            throw new LostManifestException(file + " is missing");
+            throw new LostManifestException(file + " is missing", e);
         }
     }
 
@@ -174,13 +175,11 @@ public final class HistoryFolder implements AutoCloseable {
         return names;
     }
 
-    /** {@return the saved books; null if there are none, or their file is gone} */
-    public byte[] books(Manifest manifest) throws IOException {
-        try {
-            return manifest.books() == null ? null : Files.readAllBytes(directory.resolve(manifest.books()));
-        } catch (NoSuchFileException e) {
-            return null;
-        }
+    /** {@return the saved books, unless there are none or their file is gone} */
+    public Optional<byte[]> books(Manifest manifest) throws IOException {
+        return manifest.books() == null || Files.notExists(directory.resolve(manifest.books()))
+                ? Optional.empty()
+                : Optional.of(Files.readAllBytes(directory.resolve(manifest.books())));
     }
 
     /** Commits the rows of the next events. The books may be null. */

@@ -177,14 +177,14 @@ public final class SegmentScans {
                 }
             }
             return found;
+        } catch (SQLTimeoutException e) {
+            throw new ExportException(e.getMessage(), e);
         } catch (SQLException e) {
-            if (!(e instanceof SQLTimeoutException)) {
-                // DuckDB does not always say which file it could not read.
-                shown.forEach((segment, tables) -> {
-                    segment.distrust();
-                    tables.forEach(segment::verifiedFile);
-                });
-            }
+            // DuckDB does not always say which file it could not read.
+            shown.forEach((segment, tables) -> {
+                segment.distrust();
+                tables.forEach(segment::verifiedFile);
+            });
             throw new ExportException(e.getMessage(), e);
         } finally {
             shown.clear();

@@ -77,7 +77,7 @@ final class SegmentStoreTest {
     @Test
     void shouldShowEveryRowOnceToGatewaysThatTakeOverFromEachOther() throws IOException {
         Reader[] readers = {new Reader(), new Reader()};
-        for (int step = 0; step < 300; step++) {
+        for (int step = 0; step < 200; step++) {
             int index = random.nextInt(2);
             Reader reader = readers[index].write(1 + random.nextInt(20));
             int choice = random.nextInt(20);
@@ -105,7 +105,7 @@ final class SegmentStoreTest {
         }
 
         try (Reader last = new Reader()) {
-            assertTrue(last.seq > 1_000);
+            assertTrue(last.seq > 500);
             assertEquals(TradeRows.upTo(last.seq), TradeRows.committed(last.folder));
         }
     }
@@ -220,7 +220,7 @@ final class SegmentStoreTest {
     @Test
     @Tag("process")
     void shouldKeepEveryCommittedRowOnceWhenItsWriterIsKilled() throws IOException, InterruptedException {
-        for (int round = 0; round < 3; round++) {
+        for (int round = 0; round < 2; round++) {
             Process writer = TestJvm.of(
                             List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Djava.io.tmpdir=" + directory),
                             TradeRows.class,

@@ -183,7 +183,7 @@ final class HistoryFeeder {
             Manifest opened = store.manifest();
             Names names = new Names();
             try (ExportFeed feed = ExportFeed.direct(OPTIONS, names, opened.checkpoint(), batch -> write(store, batch))
-                            .resume(origin.canSeek() ? folder.books(opened) : null, log);
+                            .resume(origin.canSeek() ? folder.books(opened).orElse(null) : null, log);
                     EventSource source = read(feed, names);
                     Pulse pulse = Pulse.open()) {
                 if (verify(feed, source, opened.checkpoint())) {
