@@ -76,7 +76,9 @@ final class Editions {
 
     void noteFile(Path views) throws IOException {
         if (!views.equals(file())) {
-            AtomicFile.of(directory.resolve(FILE), AtomicFile.DRAFT).forced().write(directory.relativize(views).toString());
+            AtomicFile.of(directory.resolve(FILE), AtomicFile.DRAFT)
+                    .forced()
+                    .write(directory.relativize(views).toString());
         }
     }
 

@@ -153,7 +153,9 @@ final class HistoryFeeder {
             log.accept("the history in " + folder.directory() + " is kept, and continues once it can be written: "
                     + cause.getMessage());
         }
-        turns.publish(null, 0, () -> writeFailure = why);
+        writeFailure = why;
+        // Queries that wait learn of it at once.
+        turns.publish(null, 0, () -> {});
         do {
             pause(RETRY_NS);
         } while (!turns.isClosed() && DiskSpace.of(home()).obstacle() != null);

@@ -40,8 +40,12 @@ final class HistoryUpkeep {
         this.export = export;
         this.generation = generation;
         this.log = log;
-        conversion = new Conversion(folder, () -> running.worker.isClosed(), log);
+        conversion = new Conversion(folder, this::isStopped, log);
         views = export == null ? null : new ExportViews(export.file(), export.shard(), folder, conversion, log);
+    }
+
+    private boolean isStopped() {
+        return running.worker.isClosed();
     }
 
     boolean hasExport() {
@@ -53,7 +57,8 @@ final class HistoryUpkeep {
         Path viewed = ExportViews.leftOver(folder);
         if (viewed != null && !hasNamedViews) {
             hasNamedViews = true;
-            log.accept("no old rows are deleted while " + viewed + " has views of them. An export into that file copies them. Or delete the file");
+            log.accept("no old rows are deleted while " + viewed
+                    + " has views of them. An export into that file copies them. Or delete the file");
         }
         return viewed == null;
     }
