@@ -51,7 +51,7 @@ done
 [[ $(grep -v JAVA_TOOL_OPTIONS printed) == "$(block docs/operating/venue.md text)" ]] || die "the last command printed something else than the manual"
 
 tally keys list | tee printed
-(($(grep -cE 'VENUE-.* live +(view|view,trade,risk)$' printed) == 6)) || die "expected six keys without admin or money"
+(($(grep -cE 'VENUE-.* live +(view|view,trade,risk)$' printed) == 5)) || die "expected five keys without admin or money"
 tally venue status
 ! grep -E '\b(WARN|WARNING|ERROR)\b|Exception|io\.aeron\.' venue/*.log venue/logs/*.log || die "a healthy start has logged these warnings"
 tally venue down
