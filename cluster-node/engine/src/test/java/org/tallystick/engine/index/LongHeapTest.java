@@ -6,6 +6,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.tallystick.testing.Seeded;
 
 class LongHeapTest {
     private int comparisons;
@@ -16,7 +17,7 @@ class LongHeapTest {
 
     @Test
     void shouldAgreeWithAPriorityQueueOnRunsInOrderAndOutOfOrder() {
-        SplittableRandom random = new SplittableRandom(1);
+        SplittableRandom random = new SplittableRandom(Seeded.seed(1));
         Queue<Long> expected = new PriorityQueue<>();
         long rising = 0;
         for (int step = 0; step < 20_000; step++) {

@@ -12,11 +12,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tallystick.codecs.MessageLimits;
 import org.tallystick.codecs.clearing.ExactNumber;
 import org.tallystick.codecs.types.LedgerAccount;
+import org.tallystick.testing.Seeded;
 
 class DeleveragingQueueTest {
     private static final int[] BITS = {1, 3, 20, 44, 62, 70};
 
-    private final SplittableRandom random = new SplittableRandom(1);
+    private final SplittableRandom random = new SplittableRandom(Seeded.seed(1));
     private final Balances balances = new Balances();
     private final Positions positions = new Positions(balances);
     private final RowIndex index = new RowIndex();
