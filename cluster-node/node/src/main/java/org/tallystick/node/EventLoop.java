@@ -55,7 +55,6 @@ final class EventLoop implements AutoCloseable {
     /** Whether a replay may be waiting for each batch's events. */
     private BooleanSupplier hasLiveReplays;
 
-    private PacedReplays pacedReplays;
     private ReplicationInternals log;
 
     // The node's state as of the last duty cycle.
@@ -87,7 +86,6 @@ final class EventLoop implements AutoCloseable {
 
     /** Installs the loan and the recording limit. Call before launching the archive from this context. */
     void prepare(Archive.Context context, PacedReplays ofReaders) {
-        pacedReplays = ofReaders;
         hasLiveReplays = () -> context.replaySessionCounter().get() > ofReaders.count();
         if (archive != null) {
             IdleStrategy lending = archive.loan.betweenRounds(context.idleStrategy());
@@ -182,8 +180,6 @@ final class EventLoop implements AutoCloseable {
         if (archive == null) {
             return 0;
         }
-        // Nodes that commit as often as they can fill shared cores, and starve the readers that have a low priority.
-        interval.shareCores(isCrowded && isHeavy && pacedReplays.count() > 0);
         pacer.onRound(committed, isLeader && !isHeavy, nowNs);
         if (!mayBlock()) {
             wakeArchive();

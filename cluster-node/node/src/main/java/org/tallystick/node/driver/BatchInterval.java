@@ -39,7 +39,6 @@ public final class BatchInterval {
     private final long longestNs;
     private final LongSupplier withheldNs;
     private long intervalNs;
-    private boolean isSharing;
 
     /** A running estimate of the median commit time. */
     private long typicalNs;
@@ -57,12 +56,7 @@ public final class BatchInterval {
     }
 
     public long nanos() {
-        return isSharing ? longestNs : intervalNs;
-    }
-
-    /** While the leader must leave CPU time to other processes, the interval is the longest. */
-    public void shareCores(boolean isNeeded) {
-        isSharing = isNeeded;
+        return intervalNs;
     }
 
     /** Takes the time from a batch's release to its commit, and adapts the interval at the end of each span. */

@@ -62,17 +62,6 @@ final class BatchPacerTest {
     }
 
     @Test
-    void shouldUseTheLongestIntervalOnlyWhileItSharesCores() {
-        interval.shareCores(true);
-        assertEquals(BatchInterval.DEFAULT_LONGEST.toNanos(), interval.nanos());
-        interval.shareCores(false);
-        assertEquals(0, interval.nanos());
-        start(Duration.ZERO);
-        interval.shareCores(true);
-        assertEquals(0, interval.nanos());
-    }
-
-    @Test
     void shouldKeepToItsBounds() {
         trade(20, 50, true);
         assertEquals(3 * COMMIT_NS, interval.nanos(), COMMIT_NS / 5.0);
