@@ -206,8 +206,10 @@ final class HistoryViewsTest {
             try (Connection analyst = DriverManager.getConnection("jdbc:duckdb:" + file);
                     Statement statement = analyst.createStatement()) {
                 statement.execute("CREATE TABLE notes AS SELECT 'mine' AS note");
+                statement.execute("CREATE TABLE samples AS SELECT hash(range) FROM range(3000000)");
             }
         }
+        assertTrue(Files.size(file) > 20 << 20, "as large as a store");
         try (Gateway again = new Gateway(file, ViewFile.NO_SHARD)) {
             again.views.update(SUFFIX, false);
         }

@@ -31,8 +31,8 @@ public final class ViewFile {
     /** A variable of DuckDB. While it is set, the views end with that event. */
     static final String LAST_SEQ = "last_seq";
 
-    /** A larger file has tables. */
-    private static final long MAX_LENGTH = 64 << 20;
+    /** A larger file is not copied just to see whether it has a store's tables. */
+    private static final long MAX_COPY_LENGTH = 16 << 20;
 
     private final Path file;
     private final int shard;
@@ -84,13 +84,18 @@ public final class ViewFile {
 
     /** {@return whether views may replace the file: it has no store's tables, is not of another kind of venue, and is not damaged} */
     public boolean isReplaceable() throws IOException {
-        if (Files.notExists(file) || Files.size(file) > MAX_LENGTH) {
-            return Files.notExists(file);
+        if (Files.notExists(file) || Files.size(file) > MAX_COPY_LENGTH) {
+            return Files.notExists(file) || isReplaceable(file);
         }
-        // Opening the file itself would lock others out.
-        try (AtomicFile copy = copyOf(file);
-                DuckDbStore store = new DuckDbStore(copy.draft())) {
-            store.connect(copy.draft(), true);
+        // Opening the file itself locks writers out for a moment.
+        try (AtomicFile copy = copyOf(file)) {
+            return isReplaceable(copy.draft());
+        }
+    }
+
+    private boolean isReplaceable(Path database) {
+        try (DuckDbStore store = new DuckDbStore(database)) {
+            store.connect(database, true);
             String ofOtherKind = shard == NO_SHARD ? StoreTables.SHARDS : StoreTables.CHECKPOINT;
             boolean isOfShards = store.existing(List.of(StoreTables.SHARDS)) != null;
             return schemasWith(store, "duckdb_tables() WHERE table_name").isEmpty()
