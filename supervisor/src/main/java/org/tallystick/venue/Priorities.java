@@ -26,9 +26,6 @@ public final class Priorities {
     private static final String HTTP_NICE = "-3";
     private static final String DISK_LEVEL = "7";
 
-    /** The place of the nice value in {@code /proc/PID/stat}, counted from the program's name. */
-    private static final int NICE_AFTER_NAME = 17;
-
     /** systemd gives each service a control group, whose default weights are 100. */
     private static final String BACKGROUND_UNIT = """
             CPUWeight=10
@@ -58,24 +55,13 @@ public final class Priorities {
         List<String> ids = threads == null ? List.of(Long.toString(process.pid())) : List.of(threads);
         // Linux divides the CPU among sessions before it looks at the nice value of a thread.
         Path session = folder.resolve("autogroup");
-        // The history's writer lowers its own thread, which a later "up" must not undo.
-        if (kind == PartKind.HTTP && !HTTP_NICE.equals(niceOf(folder))) {
+        if (kind == PartKind.HTTP) {
             write(session, HTTP_NICE);
             run(ids, "renice", HTTP_NICE, "-p");
         } else if (kind.isBackground()) {
             Waiting.until(TO_WRITE, () -> !Files.isWritable(session) || write(session, NICE));
             run(ids, "renice", NICE, "-p");
             run(ids, "ionice", "-c", "2", "-n", DISK_LEVEL, "-p");
-        }
-    }
-
-    /** The nice value of the process or thread that has this directory in {@code /proc}; empty if it is unknown. */
-    public static String niceOf(Path folder) {
-        try {
-            String stat = Files.readString(folder.resolve("stat"));
-            return stat.substring(stat.lastIndexOf(')')).split(" ")[NICE_AFTER_NAME];
-        } catch (IOException e) {
-            return "";
         }
     }
 

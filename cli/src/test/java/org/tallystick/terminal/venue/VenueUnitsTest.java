@@ -50,16 +50,6 @@ final class VenueUnitsTest {
         }
     }
 
-    /** Prints the directory of its main thread below {@code /proc}, and waits. */
-    static final class Waits {
-        private Waits() {}
-
-        public static void main(String... none) throws IOException {
-            System.out.println(Files.readSymbolicLink(Path.of("/proc/thread-self")));
-            System.in.readAllBytes();
-        }
-    }
-
     @BeforeEach
     void writeVenue(@TempDir Path temporary) throws IOException {
         dir = temporary.toRealPath();
@@ -123,7 +113,7 @@ final class VenueUnitsTest {
     @Test
     @Tag("process")
     void shouldLowerThePriorityOfAProcessAndOfItsSession() throws Exception {
-        Stream.of("setsid", "renice", "ionice").forEach(VenueUnitsTest::assumeInstalled);
+        Stream.of("setsid", "renice", "ionice", "ps").forEach(VenueUnitsTest::assumeInstalled);
         Process part = new ProcessBuilder("setsid", "sh", "-c", "echo started; read -r end").start();
         try {
             assertEquals("started", part.inputReader().readLine());
@@ -132,32 +122,12 @@ final class VenueUnitsTest {
 
             Path folder = Path.of("/proc/" + part.pid());
             Path session = folder.resolve("autogroup");
-            assertTrue(Integer.parseInt(Priorities.niceOf(folder)) >= 10);
+            String nice = run(new ProcessBuilder("ps", "-o", "nice=", "-p", Long.toString(part.pid())), 0);
+            assertTrue(Integer.parseInt(nice.strip()) >= 10);
             assertTrue(Files.notExists(session)
                     || Files.readString(session).strip().endsWith("nice 10"));
             assertEquals(
                     "best-effort: prio 7\n", run(new ProcessBuilder("ionice", "-p", Long.toString(part.pid())), 0));
-        } finally {
-            part.destroy();
-        }
-    }
-
-    @Test
-    @Tag("process")
-    void shouldLeaveThePriorityThatAThreadHasChosenSinceTheLastUp() throws Exception {
-        Stream.of("setsid", "renice").forEach(VenueUnitsTest::assumeInstalled);
-        Process part = new ProcessBuilder(
-                        Stream.concat(Stream.of("setsid"), TestJvm.of(List.of(), Waits.class).command().stream())
-                                .toList())
-                .start();
-        try {
-            Path thread = Path.of("/proc").resolve(part.inputReader().readLine());
-            Priorities.set(PartKind.HTTP, part.toHandle());
-            run(new ProcessBuilder("renice", "19", "-p", thread.getFileName().toString()), 0);
-
-            Priorities.set(PartKind.HTTP, part.toHandle());
-
-            assertEquals("19", Priorities.niceOf(thread));
         } finally {
             part.destroy();
         }
