@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -109,9 +110,9 @@ final class VenueAgeTest {
                             .toList();
                     listTradeAndExpire(exchange, FIRST_FUTURE + round * FUTURES_A_ROUND);
                     visits.forEach(CompletableFuture::join);
-                    first = round == FIRST_ROUNDS - 1 ? measure(cluster, gateway, "start") : first;
+                    first = round == FIRST_ROUNDS - 1 ? measure(cluster, gateway, data, "start") : first;
                 }
-                Sizes last = measure(cluster, gateway, "end");
+                Sizes last = measure(cluster, gateway, data, "end");
                 String figures = first + " became " + last + "; target/age-*.txt list the classes";
                 assertTrue(last.snapshot <= MOST_SNAPSHOT_GROWTH * first.snapshot, figures);
                 assertTrue(last.nodeHeap <= mostHeapGrowth * first.nodeHeap, figures);
@@ -228,13 +229,17 @@ final class VenueAgeTest {
         }
     }
 
-    private Sizes measure(LocalCluster cluster, GatewayProcess gateway, String moment) throws IOException {
-        // A query makes the history write its rows. Each of its two batches keeps its arrays until it is written nearly
-        // empty.
+    private Sizes measure(LocalCluster cluster, GatewayProcess gateway, Path data, String moment) throws IOException {
+        // A query makes the history write its rows. Its batch keeps its arrays until it is written nearly empty.
         for (int writes = 0; writes < 3; writes++) {
             pay("deposit", "OPERATOR/long", "USD", 1);
             operator.await("/statement?limit=1", answer -> answer.status() == 200);
         }
+        // A merge takes memory while it runs. It follows a commit, and a query waits for its end.
+        long seq = gateway.seq();
+        Polling.await("the history's commit", () -> committedSeq(data) >= seq);
+        operator.await("/statement?limit=1", answer -> answer.status() == 200);
+        long gatewayHeap = liveHeap(gateway.pid(), "gateway-" + moment);
         cluster.snapshot(LocalCluster.TIMEOUT);
         long nodeHeap = liveHeap(cluster.status().nodes().get(0).pid(), "node-" + moment);
         String metrics = WebClient.HTTP
@@ -244,12 +249,17 @@ final class VenueAgeTest {
                         HttpResponse.BodyHandlers.ofString())
                 .join()
                 .body();
-        Sizes sizes = new Sizes(
-                numberIn(metrics, "(?m)^\\w+_snapshot_bytes\\S* (\\d+)"),
-                nodeHeap,
-                liveHeap(gateway.pid(), "gateway-" + moment));
+        Sizes sizes = new Sizes(numberIn(metrics, "(?m)^\\w+_snapshot_bytes\\S* (\\d+)"), nodeHeap, gatewayHeap);
         System.out.println(moment + ", in bytes: " + sizes);
         return sizes;
+    }
+
+    private static long committedSeq(Path data) {
+        try {
+            return numberIn(Files.readString(data.resolve("history/manifest.json")), "\"nextSeq\":(\\d+)") - 1;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The histogram is taken after a full collection. */

@@ -113,6 +113,8 @@ public final class SegmentWriter implements AutoCloseable {
                 write(group);
             }
         }
+        // A merge or a burst grows the arrays to a whole row group.
+        pending.clear();
         Map<String, TableFile> written = new TreeMap<>();
         for (Map.Entry<ExportTable, ParquetWriter> file : files.entrySet()) {
             written.put(file.getKey().tableName(), file.getValue().finish());
