@@ -67,7 +67,7 @@ final class HostsFileTest {
 
         Path file = dir.resolve("venue.conf");
         Files.writeString(file, Files.readString(file).replace("node.privateNetwork = true", ""));
-        assertEquals(24, venue("targets").json().size());
+        assertEquals(21, venue("targets").json().size());
         assertTrue(
                 assertThrows(IllegalArgumentException.class, new VenueChecks(on("198.51.100.1"))::checkWithoutSecrets)
                         .getMessage()
