@@ -13,7 +13,11 @@ public final class MemoryWatch {
     /** A heap that grows, or a process that is held up, has a few long collections: so a window needs eight. */
     static final CollectorWatch.Rule RULE = new CollectorWatch.Rule(Duration.ofSeconds(5), 80, 8, 1);
 
-    private static final int RESERVE_BYTES = 4 << 20;
+    private static final int RESERVE_PIECES = 16;
+
+    /** An array of a megabyte must fit into the old generation, which a small heap may have filled already. */
+    private static final int RESERVE_PIECE_BYTES = 256 << 10;
+
     private static final String THRASHING = "the collector takes nearly all the time";
 
     private final MemoryLimits limits;
@@ -22,7 +26,7 @@ public final class MemoryWatch {
     private final CollectorWatch collector;
 
     /** Given up when the heap is full, so that the node can close and say why. */
-    private volatile byte[] reserve;
+    private volatile byte[][] reserve;
 
     /** 0 until the genesis is known. */
     private volatile long neededHeap;
@@ -34,7 +38,7 @@ public final class MemoryWatch {
         this.limits = limits;
         this.collector = collector;
         this.warn = warn;
-        reserve = collector == null ? null : new byte[RESERVE_BYTES];
+        reserve = collector == null ? null : new byte[RESERVE_PIECES][RESERVE_PIECE_BYTES];
     }
 
     /** For a node that is a process of its own. It warns as soon as it knows the genesis. */
