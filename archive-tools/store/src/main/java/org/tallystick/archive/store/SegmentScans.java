@@ -108,7 +108,8 @@ public final class SegmentScans {
         long after = range.afterSeq();
         long last = range.lastSeq();
         Where times = range.times("engine_time_ns");
-        for (long rows = Math.max(FIRST_STEP_ROWS, range.limit()); found.size() < range.limit(); rows *= STEP_GROWTH) {
+        long rows = Math.max(FIRST_STEP_ROWS, range.limit());
+        while (found.size() < range.limit()) {
             Where rest = Where.between("seq", after + 1, last).and(times);
             long edge = edge(tables, rest, range.isForward(), after, last, rows);
             if (edge < 0) {
@@ -116,13 +117,21 @@ public final class SegmentScans {
             }
             Where step = Where.between("seq", (range.isForward() ? after : edge) + 1, range.isForward() ? edge : last);
             RowRange wanted = RowRange.upTo(last, range.isForward(), range.limit() - found.size());
-            boolean isFirst = rows == FIRST_STEP_ROWS;
+            boolean isSmall = rows == FIRST_STEP_ROWS;
+            int before = found.size();
             tables.forEach(
-                    (table, where) -> found.addAll(first(table, where.and(step).and(times), wanted, isFirst, values)));
+                    (table, where) -> found.addAll(first(table, where.and(step).and(times), wanted, isSmall, values)));
             after = range.isForward() ? edge : after;
             last = range.isForward() ? last : edge;
+            rows = nextStep(rows, found.size() - before, range.limit() - found.size());
         }
         return found.stream().sorted(range.order()).limit(range.limit()).toList();
+    }
+
+    /** Twice the rows that the missing matches would need, if they were as frequent as in the last step. */
+    private static long nextStep(long rows, int matches, int missing) {
+        long most = rows * STEP_GROWTH;
+        return matches == 0 ? most : Math.max(FIRST_STEP_ROWS, Math.min(most, 2 * rows * missing / matches));
     }
 
     /** The far end of a step with about so many rows, as the last event before it or in it; -1 if no file can match. */
