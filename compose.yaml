@@ -13,7 +13,7 @@ x-process: &process
   # DuckDB and zstd unpack their libraries here, and load them.
   tmpfs: ["/tmp:exec,mode=1777"]
 
-# For a backup, a sealer or an export that you add: a tenth of the CPU weight of the services that trade.
+# For an export that you add: a tenth of the CPU weight of the services that trade.
 x-background: &background
   <<: *process
   cpu_shares: 102

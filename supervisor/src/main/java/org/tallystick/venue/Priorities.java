@@ -12,8 +12,9 @@ import java.util.List;
 import org.tallystick.node.local.Waiting;
 
 /**
- * The priorities of a venue's parts. A part that no order depends on has a tenth of a node's CPU weight, and the lowest
- * priority for the disk that is still served. So it yields to trading, and advances even on a saturated machine.
+ * The priorities of a venue's parts. A part that no order depends on has the lowest priority for the disk that is still
+ * served. Only an export also has a tenth of a node's CPU weight. Nodes fill shared cores with small batches long before
+ * they reach their highest rate, so with that weight the sealer and the backup would fall behind for good.
  *
  * <p>An HTTP gateway has twice a node's weight. Its live market costs about as much as the leader does, so with
  * an equal share of a saturated machine it could fall behind, and stop trading.
@@ -27,13 +28,10 @@ public final class Priorities {
     private static final String DISK_LEVEL = "7";
 
     /** systemd gives each service a control group, whose default weights are 100. */
-    private static final String BACKGROUND_UNIT = """
-            CPUWeight=10
-            IOWeight=10
-            Nice=%s
-            IOSchedulingClass=best-effort
-            IOSchedulingPriority=%s
-            """.formatted(NICE, DISK_LEVEL);
+    private static final String LOW_CPU_UNIT = "CPUWeight=10\nNice=" + NICE + "\n";
+
+    private static final String LOW_DISK_UNIT =
+            "IOWeight=10\nIOSchedulingClass=best-effort\nIOSchedulingPriority=" + DISK_LEVEL + "\n";
 
     /** Linux lets users other than root change one session's priority in 100 ms. */
     private static final Duration TO_WRITE = Duration.ofMillis(500);
@@ -45,7 +43,7 @@ public final class Priorities {
         if (kind == PartKind.HTTP) {
             return "CPUWeight=200\n";
         }
-        return kind.isBackground() ? BACKGROUND_UNIT : "";
+        return (kind == PartKind.EXPORT ? LOW_CPU_UNIT : "") + (kind.isBackground() ? LOW_DISK_UNIT : "");
     }
 
     /** Sets the priority of a process that leads its own session, as far as the system and the user have the means. */
@@ -58,9 +56,11 @@ public final class Priorities {
         if (kind == PartKind.HTTP) {
             write(session, HTTP_NICE);
             run(ids, "renice", HTTP_NICE, "-p");
-        } else if (kind.isBackground()) {
+        } else if (kind == PartKind.EXPORT) {
             Waiting.until(TO_WRITE, () -> !Files.isWritable(session) || write(session, NICE));
             run(ids, "renice", NICE, "-p");
+        }
+        if (kind.isBackground()) {
             run(ids, "ionice", "-c", "2", "-n", DISK_LEVEL, "-p");
         }
     }

@@ -101,8 +101,10 @@ final class VenueUnitsTest {
     void shouldLowerOnlyTheUnitsThatNoOrderDependsOn() throws IOException {
         install();
 
-        for (String part : List.of("export", "shard-0-backup", "shard-1-seal")) {
-            assertEquals("10 10", setting(part, "CPUWeight") + " " + setting(part, "IOWeight"), part);
+        assertEquals("10 10", setting("export", "CPUWeight") + " " + setting("export", "IOWeight"));
+        for (String part : List.of("shard-0-backup", "shard-1-seal")) {
+            assertEquals("10", setting(part, "IOWeight"), part);
+            assertEquals("", setting(part, "CPUWeight") + setting(part, "Nice"), part);
         }
         assertEquals("200", setting("http-0", "CPUWeight"));
         for (String part : List.of("binary-0", "relay", "shard-0-node-0", "shard-0-feed-0", "shard-0-fix-0")) {
@@ -110,22 +112,26 @@ final class VenueUnitsTest {
         }
     }
 
-    @Test
     @Tag("process")
-    void shouldLowerThePriorityOfAProcessAndOfItsSession() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"EXPORT,true", "SEAL,false", "BACKUP,false"})
+    void shouldLowerTheDiskPriorityOfAProcessAndOnlyAnExportsCpuPriority(PartKind kind, boolean yieldsCpu)
+            throws Exception {
         Stream.of("setsid", "renice", "ionice", "ps").forEach(VenueUnitsTest::assumeInstalled);
         Process part = new ProcessBuilder("setsid", "sh", "-c", "echo started; read -r end").start();
         try {
             assertEquals("started", part.inputReader().readLine());
 
-            Priorities.set(PartKind.SEAL, part.toHandle());
+            ProcessBuilder ps = new ProcessBuilder("ps", "-o", "nice=", "-p", Long.toString(part.pid()));
+            int before = Integer.parseInt(run(ps, 0).strip());
 
-            Path folder = Path.of("/proc/" + part.pid());
-            Path session = folder.resolve("autogroup");
-            String nice = run(new ProcessBuilder("ps", "-o", "nice=", "-p", Long.toString(part.pid())), 0);
-            assertTrue(Integer.parseInt(nice.strip()) >= 10);
+            Priorities.set(kind, part.toHandle());
+
+            Path session = Path.of("/proc/" + part.pid(), "autogroup");
+            int nice = Integer.parseInt(run(ps, 0).strip());
+            assertTrue(yieldsCpu ? nice >= 10 : nice == before, "nice " + nice);
             assertTrue(Files.notExists(session)
-                    || Files.readString(session).strip().endsWith("nice 10"));
+                    || Files.readString(session).strip().endsWith(yieldsCpu ? "nice 10" : "nice 0"));
             assertEquals(
                     "best-effort: prio 7\n", run(new ProcessBuilder("ionice", "-p", Long.toString(part.pid())), 0));
         } finally {
