@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
 public record Where(String sql, Predicate<TableIndex> mayMatch, long firstSeq, long lastSeq) {
     public static final Where ANY = of("true");
 
+    /** DuckDB plans each value of a list as an expression. For more values, joining them is several times faster. */
+    private static final int MAX_LISTED = 128;
+
     private Where(String sql, Predicate<TableIndex> mayMatch) {
         this(sql, mayMatch, 0, Long.MAX_VALUE);
     }
@@ -50,15 +53,16 @@ public record Where(String sql, Predicate<TableIndex> mayMatch, long firstSeq, l
 
     /** The bounds let DuckDB pass over whole row groups. */
     public static Where in(String column, Collection<Long> values) {
-        return values.isEmpty()
-                ? new Where("false", index -> false, Long.MAX_VALUE, 0)
-                : between(column, Collections.min(values), Collections.max(values))
-                        .and(on(
-                                column,
-                                values.stream()
-                                        .map(String::valueOf)
-                                        .collect(Collectors.joining(",", column + " IN (", ")")),
-                                index -> values.stream().anyMatch(value -> index.mayHave(column, value))));
+        if (values.isEmpty()) {
+            return new Where("false", index -> false, Long.MAX_VALUE, 0);
+        }
+        String list = values.stream().map(String::valueOf).collect(Collectors.joining(","));
+        String set = values.size() <= MAX_LISTED ? list : "SELECT unnest(CAST('[" + list + "]' AS BIGINT[]))";
+        return between(column, Collections.min(values), Collections.max(values))
+                .and(on(
+                        column,
+                        column + " IN (" + set + ")",
+                        index -> values.stream().anyMatch(value -> index.mayHave(column, value))));
     }
 
     /** The words come from the schema, and have no quotes. */
