@@ -275,7 +275,7 @@ public final class EmbeddedExchange implements ExchangeEndpoint, AutoCloseable {
     }
 
     private final class Waiting implements IdleStrategy {
-        private final BackoffIdleStrategy backoff = new BackoffIdleStrategy(200, 200, 1_000, 100_000);
+        private final BackoffIdleStrategy backoff = new BackoffIdleStrategy(200, 20, 1_000, 1_000_000);
 
         @Override
         public void idle(int workCount) {

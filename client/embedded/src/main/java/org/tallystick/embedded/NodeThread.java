@@ -10,10 +10,12 @@ import org.tallystick.node.ExchangeNode;
 
 /** Runs a node from its start to its end on one thread. */
 final class NodeThread implements AutoCloseable {
-    private static final int MAX_SPINS = 200;
-    private static final int MAX_YIELDS = 200;
+    /** Each is a whole duty cycle, and they also follow every timer of an idle node. */
+    private static final int MAX_SPINS = 20;
+
+    private static final int MAX_YIELDS = 20;
     private static final long MIN_PARK_NS = TimeUnit.MICROSECONDS.toNanos(1);
-    private static final long MAX_PARK_NS = TimeUnit.MICROSECONDS.toNanos(100);
+    private static final long MAX_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final ExchangeNode node;
     private final CompletableFuture<Void> started = new CompletableFuture<>();
