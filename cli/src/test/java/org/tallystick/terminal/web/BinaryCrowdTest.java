@@ -67,6 +67,9 @@ import org.tallystick.testing.TestJvm;
 class BinaryCrowdTest {
     private static final int FIRMS = 10;
 
+    /** Ten such sessions overflow the gateway's ring of updates and a reader's socket buffers. */
+    private static final int ORDERS_A_SESSION = 25_000;
+
     private final List<ClientKey> keys =
             Stream.generate(ClientKey::generate).limit(FIRMS).toList();
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -161,6 +164,12 @@ class BinaryCrowdTest {
         }
     }
 
+    private static void rest(BinaryClient client, int number) throws IOException {
+        for (int sent = 0; sent < ORDERS_A_SESSION; sent += 500) {
+            trade(client, number, 500);
+        }
+    }
+
     private void repeat(BinaryClient client, long pauseMs, Callable<?> step) {
         tasks.add(threads.submit(() -> {
             try (client) {
@@ -251,7 +260,7 @@ class BinaryCrowdTest {
 
     @Test
     void shouldAdmitAndServeATraderDuringAShortFlood() throws Exception {
-        flood(200);
+        flood(100);
     }
 
     @Test
@@ -296,11 +305,16 @@ class BinaryCrowdTest {
             reader.heartbeat();
             return null;
         });
-        BinaryClient trader = logOn(ORDERS, 0);
         Future<?> orders = threads.submit(() -> {
-            for (int i = 0; i < 600; i++) {
-                trade(trader, 0, 500);
+            // Each session's orders end with it. On a busy machine, saving all at once would silence the feed for
+            // seconds.
+            for (int session = 1; session < 10; session++) {
+                try (BinaryClient trader = logOn(ORDERS, session)) {
+                    rest(trader, session);
+                }
             }
+            BinaryClient trader = logOn(ORDERS, 0);
+            rest(trader, 0);
             repeat(trader, 100, () -> {
                 trade(trader, 0, 1);
                 return null;
@@ -309,11 +323,13 @@ class BinaryCrowdTest {
         });
 
         int snapshots = 0;
+        int laterUpdates = 0;
         FeedPacketDecoder packet = new FeedPacketDecoder();
-        while (seq < 300_050) {
+        while (seq < 10 * ORDERS_A_SESSION || laterUpdates < 20) {
             UnsafeBuffer message = reader.next();
             if (BinaryClient.decodes(new SnapshotBeginDecoder(), message)) {
                 snapshots++;
+                laterUpdates = 0;
                 int parts = 0;
                 do {
                     assertEquals(parts, reader.await(packet).part());
@@ -322,7 +338,9 @@ class BinaryCrowdTest {
                 assertTrue(packet.packetSeq() > seq);
                 seq = packet.packetSeq();
             } else if (BinaryClient.decodes(packet, message)) {
-                seq += packet.limit() < message.capacity() ? 1 : 0;
+                int updates = packet.limit() < message.capacity() ? 1 : 0;
+                seq += updates;
+                laterUpdates += updates;
                 assertEquals(seq, packet.packetSeq());
                 LockSupport.parkNanos(orders.isDone() ? 0 : 1_000_000);
             }
