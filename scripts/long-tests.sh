@@ -32,9 +32,9 @@ part campaigns 70 'the methods that CI leaves out' \
 tests flows 25 '20,000 random flows against the reference engine' \
     cluster-node/engine RandomFlowsTest,BundledFlowsTest,ListPagesTest random.flows=20000 bundled.flows=120 list.orders=1000000
 tests theft 5 '50,000 plays of the search for theft' \
-    cluster-node/engine TheftSearchTest collusion.plays=50000
+    cluster-node/engine TheftSearchTest collusion.plays=50000 all.cases=true
 tests rigging 4 '50,000 plays of the search for rigged auctions, prices, locks and fees' \
-    cluster-node/engine RiggingSearchTest rigging.plays=50000
+    cluster-node/engine RiggingSearchTest rigging.plays=50000 all.cases=true
 for protection in defaults off; do
     tests theft-$protection 4 "the search for theft, with protection: $protection" \
         cluster-node/engine "'TheftSearchTest#shouldFindNoTheft*'" collusion.plays=50000 protection=$protection

@@ -1,7 +1,9 @@
 package org.tallystick.testing;
 
+import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -41,6 +43,15 @@ public final class Seeded {
     /** Consecutive seeds, starting at the given one, or else at 1. */
     public static long[] seeds(int count) {
         return LongStream.iterate(seed(1), seed -> seed + 1).limit(count).toArray();
+    }
+
+    /** Every fourth case from the seed on, or all with {@code -Dtallystick.all.cases=true}. */
+    public static <T> List<T> sample(List<T> cases) {
+        int every = Boolean.getBoolean("tallystick.all.cases") ? 1 : 4;
+        return IntStream.range(0, cases.size())
+                .filter(index -> (index - seed(0)) % every == 0)
+                .mapToObj(cases::get)
+                .toList();
     }
 
     /** A number from the first to the last, both included. */

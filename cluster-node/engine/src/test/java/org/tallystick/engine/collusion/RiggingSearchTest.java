@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.codecs.Rules;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.RejectReason;
@@ -47,8 +47,12 @@ class RiggingSearchTest {
             RestateReason.PRICE_BAND,
             TradingPhase.VOLATILITY_AUCTION);
 
+    static List<KnownFlaw> flaws() {
+        return Seeded.sample(List.of(KnownFlaw.values()));
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("flaws")
     void shouldFindAFlawOfOlderRules(KnownFlaw flaw) {
         TheftSearch search = flaw.search(flaw.fixedIn() - 1, SEED);
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.tallystick.codecs.types.AggressorSide;
 import org.tallystick.codecs.types.CancelReason;
 import org.tallystick.codecs.types.OutsidePrice;
@@ -135,8 +136,12 @@ class TheftSearchTest {
         assertTrue(found.isPresent());
     }
 
+    static List<KnownLeak> leaks() {
+        return Seeded.sample(List.of(KnownLeak.values()));
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("leaks")
     void shouldFindALeakOfVersion3(KnownLeak leak) {
         assertFoundAndClosed(leak);
     }

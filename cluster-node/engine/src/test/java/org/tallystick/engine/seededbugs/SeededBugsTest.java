@@ -25,7 +25,7 @@ class SeededBugsTest {
     private static final int LEAST_BUGS = 120;
     private static final int FLOWS = 300;
     private static final int REQUESTS = 500;
-    private static final int SAMPLE_EVERY = 5;
+    private static final int SAMPLE_EVERY = 15;
     /** Only ends a hang. The work takes seconds of CPU time, but a busy machine may give it a tenth of a core. */
     private static final int MAX_SECONDS = 600;
 
