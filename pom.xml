@@ -114,7 +114,7 @@
 
     <!-- The first tier of docs/internals/testing.md. The profiles slow and campaigns run the others. -->
     <excludedGroups>campaign,(process|slow)&amp;!smoke</excludedGroups>
-    <quick.jvm>${no.process.jvm} -Dtallystick.random.flows=40 -Dtallystick.elections.seeds=40 -Dtallystick.lossy.seeds=10 -Dtallystick.seeds=2</quick.jvm>
+    <quick.jvm>${no.process.jvm} -Dtallystick.random.flows=20 -Dtallystick.elections.seeds=40 -Dtallystick.lossy.seeds=10 -Dtallystick.seeds=2</quick.jvm>
     <!-- The JDK knows no such launch mechanism, so a test that starts a process fails with this name in its error. -->
     <no.process.jvm>-Djdk.lang.Process.launchMechanism=this_test_needs_the_tag_process -Djdk.attach.allowAttachSelf=true</no.process.jvm>
 

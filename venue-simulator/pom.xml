@@ -13,10 +13,6 @@
   <name>tallystick-venue-simulator</name>
   <description>A venue of two shards under faults, from one seed and on a simulated clock. Tests only.</description>
 
-  <properties>
-    <test.forks>1</test.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.tallystick</groupId>

@@ -344,6 +344,7 @@ def test_shows_progress_once_a_run_is_long(capsys, monkeypatch):
 
 
 @needs_data
+@pytest.mark.campaign
 def test_a_cme_future_makes_fifty_dollars_a_point(tmp_path):
     (recording,) = DATA.glob("cme-esh4-20231225/*.zst")
     tally(

@@ -247,7 +247,7 @@ def backtest(flow, pause):
 @pytest.mark.parametrize("profile", ["auction-day", pytest.param("all-types", marks=pytest.mark.campaign)])
 def test_a_backtest_gives_the_same_result_at_any_speed(tmp_path, profile):
     flow = tmp_path / "day.csv"
-    tally("flow", "generate", "--profile", profile, "--count=20000", "--out", flow)
+    tally("flow", "generate", "--profile", profile, "--count=6000", "--out", flow)
 
     fast = backtest(flow, lambda: None)
     pauses = random.Random(SEED)

@@ -52,6 +52,7 @@ class MissingSafeguardsTest {
     }
 
     @Test
+    @Tag("campaign")
     void shouldFindThatEndedFuturesUseUpTheInstruments() {
         Simulation.Result result =
                 new Simulation(Seeded.seed(1), 3 * Plan.DAYS_A_YEAR, Set.of(Fix.FREED_PLACES), false).run();

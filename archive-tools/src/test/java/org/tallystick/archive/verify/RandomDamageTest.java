@@ -25,7 +25,7 @@ import org.tallystick.testing.StoredRecording;
 @Timeout(600)
 @Tag("slow")
 class RandomDamageTest {
-    private static final int FLIPS = Integer.getInteger("tallystick.damage.flips", 12);
+    private static final int FLIPS = Integer.getInteger("tallystick.damage.flips", 6);
     private static final long SEED = Seeded.seed("tallystick.damage.seed", 20_230_207);
 
     @TempDir

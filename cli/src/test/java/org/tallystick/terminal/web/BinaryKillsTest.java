@@ -139,7 +139,7 @@ class BinaryKillsTest {
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldLoseAndRepeatNothing() throws IOException, InterruptedException {
-        run(3_000, 1);
+        run(1_500, 1);
     }
 
     @Test

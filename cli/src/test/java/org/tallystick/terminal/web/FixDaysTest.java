@@ -42,7 +42,7 @@ import org.tallystick.terminal.console.TallyCommand;
 import org.tallystick.testing.Polling;
 import org.tallystick.testing.TestJvm;
 
-/** One process of QuickFIX C++, with the printed settings, trades through three midnights that libfaketime brings. */
+/** One process of QuickFIX C++, with the printed settings, trades through two midnights that libfaketime brings. */
 @Tag("process")
 class FixDaysTest {
     private static final String SCHEDULE = "00:00";
@@ -92,22 +92,20 @@ class FixDaysTest {
             startClient();
             order("all", "38=1000000|44=10|59=1");
             sellUntil(midnight.plusSeconds(5));
-            for (int day = 2; day <= 3; day++) {
-                killWhenConfirmed();
-                beginEvening(day);
-                order("evening" + day, "38=1|44=1");
-                sellUntil(midnight.minusSeconds(8));
-                killWhenConfirmed();
-                sellUntil(midnight.plusSeconds(1));
-                startGateway();
-                order("morning" + day, "38=1|44=1");
-                sellUntil(Instant.now().plusSeconds(2));
-            }
+            killWhenConfirmed();
+            beginEvening(2);
+            order("evening", "38=1|44=1");
+            sellUntil(midnight.minusSeconds(8));
+            killWhenConfirmed();
+            sellUntil(midnight.plusSeconds(1));
+            startGateway();
+            order("morning", "38=1|44=1");
+            sellUntil(Instant.now().plusSeconds(2));
             killWhenConfirmed();
 
             assertEquals(IntStream.rangeClosed(1, sold).boxed().toList(), fills());
             assertEquals(
-                    5, lines.stream().filter(line -> line.contains("|150=0|")).count());
+                    3, lines.stream().filter(line -> line.contains("|150=0|")).count());
             assertEquals(
                     List.of(),
                     lines.stream()

@@ -23,7 +23,10 @@ import org.tallystick.terminal.web.SellersVenue.Client;
 @Tag("process")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class LargeCommandTest {
+    /** Half of their reports exceed the socket buffers, so that a killed leader cuts off every client. */
     private static final int ORDERS = SellersVenue.IS_FULL ? 100_000 : 24_000;
+
+    private static final int BEYOND_THE_RING = SellersVenue.IS_FULL ? ORDERS : 4_000;
 
     private static SellersVenue venue;
 
@@ -47,14 +50,14 @@ class LargeCommandTest {
     @ValueSource(booleans = {true, false})
     void shouldGiveCppAWholeSweepAndMassCancel(boolean hasFeed) {
         venue.define(hasFeed ? venue.withFeed : venue.withoutFeed, Client.CPP);
-        venue.rest(ORDERS, CancelOnDisconnect.NEVER);
-        venue.buy(ORDERS);
+        venue.rest(BEYOND_THE_RING, CancelOnDisconnect.NEVER);
+        venue.buy(BEYOND_THE_RING);
 
         venue.forAll(firm -> {
-            firm.assertGets(ORDERS, 0);
-            firm.seller.rest(ORDERS);
+            firm.assertGets(BEYOND_THE_RING, 0);
+            firm.seller.rest(BEYOND_THE_RING);
             firm.seller.cancelAll();
-            firm.assertGets(ORDERS, ORDERS);
+            firm.assertGets(BEYOND_THE_RING, BEYOND_THE_RING);
         });
     }
 

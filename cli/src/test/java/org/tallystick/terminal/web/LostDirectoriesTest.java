@@ -105,21 +105,6 @@ final class LostDirectoriesTest {
     }
 
     @Test
-    void shouldAnswerAsBeforeFromBackupAndNodes() throws IOException {
-        cluster.feed().leaveOut();
-        delete("c/feed");
-        start("feed --cluster @/c --backup @/b");
-        startGateway(" --backup @/b");
-
-        assertEquals(answers, answers());
-        assertEquals(SWEEPS * FILLS_A_SWEEP, get("/orders/1").get("fills").size());
-        assertEquals(200, proofOfFirstFill());
-        awaitLog("serving at");
-        assertEquals(statement, tally(STATEMENT).done(), "from the feed");
-        assertEquals(statement, tally(STATEMENT + " --backup @/b").done());
-    }
-
-    @Test
     void shouldSayWhatIsMissingUntilASoundBackupCompletesIt() throws IOException {
         startGateway("");
         JsonNode held = get(FIRST_FILLS);
@@ -174,6 +159,25 @@ final class LostDirectoriesTest {
                 statement,
                 Polling.until(() -> tally(STATEMENT + there), typed -> typed.exitCode() == 0)
                         .out());
+
+        assertAnswersAsBeforeFromBackupAndNodes();
+    }
+
+    private void assertAnswersAsBeforeFromBackupAndNodes() throws IOException {
+        processes.forEach(LostDirectoriesTest::kill);
+        Files.delete(dir.resolve("log"));
+        delete("c/gateway");
+        cluster.feed().leaveOut();
+        delete("c/feed");
+        start("feed --cluster @/c --backup @/b");
+        startGateway(" --backup @/b");
+
+        assertEquals(answers, answers());
+        assertEquals(SWEEPS * FILLS_A_SWEEP, get("/orders/1").get("fills").size());
+        assertEquals(200, proofOfFirstFill());
+        awaitLog("serving at");
+        assertEquals(statement, tally(STATEMENT).done(), "from the feed");
+        assertEquals(statement, tally(STATEMENT + " --backup @/b").done());
     }
 
     @Test

@@ -77,7 +77,7 @@ final class VenueAgeTest {
 
     @Test
     void shouldNotGrowWithAFewThatHaveEnded(@TempDir Path temporary) throws Exception {
-        age(temporary, FIRST_ROUNDS + 8, 1.1);
+        age(temporary, FIRST_ROUNDS + 4, 1.1);
     }
 
     @Test

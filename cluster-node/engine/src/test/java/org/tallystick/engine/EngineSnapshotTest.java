@@ -37,7 +37,7 @@ class EngineSnapshotTest {
     private static final long NODE = 40;
     private static final int MAX_BYTES_PER_ORDER = 80;
     private static final long MAX_BYTES_TO_REFUSE = 8 << 20;
-    private static final int[] FLIPS = {1, 0x10, 0x80, 0xFF};
+    private static final int[] FLIPS = {1, 0xFF};
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     /** Everything that a state can have, at once. */

@@ -65,7 +65,7 @@ class ElectionsTest {
         "ADOPT_BEFORE_ACKNOWLEDGING, ACKNOWLEDGED_IS_CUT,         13676",
         "COMMIT_IN_OWN_TERM,         LEADER_LACKS_COMMITTED_TAIL, 11",
     })
-    @Tag("slow")
+    @Tag("campaign")
     void shouldFindAndShrinkALossOfCommittedLog(GuardRule rule, Violation.Kind harm, long firstSeed) {
         Set<GuardRule> others = EnumSet.complementOf(EnumSet.of(rule));
         try (Simulator simulator = new Simulator(member -> others)) {

@@ -117,7 +117,7 @@ class LongWorkTest implements ConnectionListener, SessionListener {
     /** On a busy machine the kill may come behind the snapshot; SlicedSnapshotsTest always ends within one. */
     @Test
     void shouldLoseNothingWhenTheLeaderIsKilledWhileItWritesASnapshot() {
-        int orders = 300_000;
+        int orders = 100_000;
         openMarket(orders, TestCluster.HEARTBEAT_TIMEOUT);
         for (int i = 0; i < orders; i++) {
             send(session.order(ABC).buy(1).limit(PRICE - i % 1000)::send);

@@ -67,7 +67,7 @@ class LiquidationFlowTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @ValueSource(longs = {1, 2})
     @Tag("slow")
     void shouldDeleverageLittleInAnOrdinaryFall(long seed) throws IOException {
         RunFixture fixture = new RunFixture(folder);

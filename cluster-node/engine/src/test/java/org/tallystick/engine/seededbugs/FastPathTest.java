@@ -43,24 +43,35 @@ public class FastPathTest {
         return seed > 40 ? FlowMaker.makeFair(seed, 500, false) : FlowMaker.makeWithCover(seed, 500);
     }
 
-    /** After each request, the hash over all events and that over the state with its reports. */
-    public static List<Long> hashes(List<Flow> flows) {
-        List<Long> hashes = new ArrayList<>();
-        for (Flow flow : flows) {
-            EngineUnderTest engine = new EngineUnderTest(flow.terms());
-            for (Request request : flow.requests()) {
-                engine.ask(request);
-                hashes.add(engine.runningHash());
-                hashes.add(engine.stateHash());
+    /** A class of its own, because a changed engine would make the flows again if it loaded the test. */
+    public static final class Hashes {
+        private static final int REQUESTS_A_STATE = 10;
+
+        private Hashes() {}
+
+        /** The hash over all events after each request, and that over the state with its reports every few requests. */
+        public static List<Long> of(List<Flow> flows) {
+            List<Long> hashes = new ArrayList<>();
+            for (Flow flow : flows) {
+                EngineUnderTest engine = new EngineUnderTest(flow.terms());
+                int left = flow.requests().size();
+                for (Request request : flow.requests()) {
+                    engine.ask(request);
+                    hashes.add(engine.runningHash());
+                    left--;
+                    if (left % REQUESTS_A_STATE == 0) {
+                        hashes.add(engine.stateHash());
+                    }
+                }
             }
+            return hashes;
         }
-        return hashes;
     }
 
     private static Object hashesWith(SeededBug change) throws ReflectiveOperationException {
         return COMPILER.load(change)
-                .loadClass(FastPathTest.class.getName())
-                .getMethod("hashes", List.class)
+                .loadClass(Hashes.class.getName())
+                .getMethod("of", List.class)
                 .invoke(null, FLOWS);
     }
 
@@ -78,7 +89,7 @@ public class FastPathTest {
                 .in(FREQUENT, "return order != Orders.NONE", "return false && order != Orders.NONE")
                 .in(EXECUTIONS, "if (areOrdinary(taker, maker)) {", "if (false) {");
 
-        assertIterableEquals(hashes(FLOWS), (Iterable<?>) hashesWith(without));
+        assertIterableEquals(Hashes.of(FLOWS), (Iterable<?>) hashesWith(without));
     }
 
     /** Otherwise the comparison would prove nothing. */

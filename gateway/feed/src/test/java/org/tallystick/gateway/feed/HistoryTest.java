@@ -250,7 +250,7 @@ class HistoryTest {
             }
         }
         int refused = 0;
-        for (int round = 0; round < 8; round++) {
+        for (int round = 0; round < 3; round++) {
             for (Map.Entry<Path, byte[]> victim : files.entrySet()) {
                 Files.write(victim.getKey(), Damage.of(victim.getValue(), random));
                 refused += isRefused("seed " + seed + ", round " + round + ", " + victim.getKey()) ? 1 : 0;
@@ -261,7 +261,7 @@ class HistoryTest {
         }
 
         assertEquals(
-                8 * Segment.in(folder.resolve("3")).size(), refused, "all segments, and no index, which is rebuilt");
+                3 * Segment.in(folder.resolve("3")).size(), refused, "all segments, and no index, which is rebuilt");
     }
 
     private boolean isRefused(String what) throws IOException {

@@ -20,6 +20,7 @@ import org.tallystick.codecs.MessageLimits;
 class ReportDetailsTest extends SmallRingCase {
     private static final String HUB = "50=ann|57=desk|142=LDN|143=NYC|115=FUND7|116=pm|144=ZRH|";
     private static final String BACK = "57=ann|50=desk|143=LDN|142=NYC|128=FUND7|129=pm|145=ZRH|";
+    private static final int BURST = 16;
 
     /** Buys 10 at 10.00 and 30 at 11.00 of an order for 100, and returns the first fill. */
     private String buyInPart(RawFixClient buyer, String route, String back) throws IOException {
@@ -167,12 +168,15 @@ class ReportDetailsTest extends SmallRingCase {
     void shouldReuseOnlyTheRoutesOfEndedOrders() throws IOException {
         int orders = 2 * MessageLimits.MEMO_SLOTS;
         try (RawFixClient hub = buyer("").logOn(withoutFeed)) {
-            for (int i = 0; i < orders; i++) {
-                boolean rests = i % 5 == 0;
-                hub.send("D", "115=C" + i + "|" + buy("o" + i, 1, "1") + (rests ? "" : "|59=3"));
-                hub.expect("150=0|128=C" + i);
-                if (!rests) {
-                    hub.expect("150=4|128=C" + i);
+            for (int first = 0; first < orders; first += BURST) {
+                for (int i = first; i < first + BURST; i++) {
+                    hub.send("D", "115=C" + i + "|" + buy("o" + i, 1, "1") + (i % 5 == 0 ? "" : "|59=3"));
+                }
+                for (int i = first; i < first + BURST; i++) {
+                    hub.expect("150=0|128=C" + i);
+                    if (i % 5 != 0) {
+                        hub.expect("150=4|128=C" + i);
+                    }
                 }
             }
             failOver(hub, withFeed);
