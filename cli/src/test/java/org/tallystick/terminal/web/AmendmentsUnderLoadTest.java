@@ -75,7 +75,7 @@ final class AmendmentsUnderLoadTest {
     private static final List<String> SYMBOLS = List.of("GOLD", "FUT");
     private static final long[] TICKS = {5, 1, 10, 2, 25, 1, 5, 2};
     private static final int AMENDMENTS = Integer.getInteger("tallystick.amendments", 16);
-    private static final int ORDERS_BETWEEN = 300;
+    private static final int ORDERS_BETWEEN = 1_000;
 
     private final List<Process> processes = new ArrayList<>();
     private final ExecutorService traders = Executors.newCachedThreadPool();
