@@ -277,6 +277,11 @@ public final class TokenStore {
         return entry != null && log.doubts(entry) || isRevoked(id) ? null : grant;
     }
 
+    /** {@return whether {@link #byId} finds the token} A WebSocket asks before each write, so this builds no grant. */
+    public boolean holds(String id) {
+        return log.find(id) == null ? byId(id) != null : !isRevoked(id);
+    }
+
     /** {@return a token whose file lets nobody in until the exchange has been asked about it; else null} */
     public TokenTable.Entry doubted(String token) {
         TokenTable.Entry entry = entry(idOf(token));

@@ -162,6 +162,9 @@ public final class Identities {
     private Caller caller(String credential, Holder holder, BooleanSupplier lasts) {
         Party party = holder == null ? null : market.participant(holder.participant());
         BooleanSupplier isOpen = () -> market.participant(party.id()) != null;
+        String name = nameOf(credential);
+        BooleanSupplier holds =
+                credential.startsWith(TOKEN) ? () -> tokens.holds(name) : () -> holder(credential) != null;
         return party == null
                 ? null
                 : new Caller(
@@ -169,7 +172,7 @@ public final class Identities {
                         party.id(),
                         holder.roles(),
                         credential,
-                        () -> isOpen.getAsBoolean() && holder(credential) != null && lasts.getAsBoolean());
+                        () -> isOpen.getAsBoolean() && holds.getAsBoolean() && lasts.getAsBoolean());
     }
 
     private Caller known(String credential, Holder holder) {
@@ -222,8 +225,12 @@ public final class Identities {
         return LoginLimits.origin(call.request().getConnectionMetaData().getRemoteSocketAddress());
     }
 
+    private static String nameOf(String credential) {
+        return credential.substring(credential.indexOf(':') + 1);
+    }
+
     private Holder holder(String credential) {
-        String name = credential.substring(credential.indexOf(':') + 1);
+        String name = nameOf(credential);
         if (credential.startsWith(TOKEN)) {
             TokenStore.Grant grant = tokens.byId(name);
             return grant == null ? null : new Holder(grant.participant(), grant.roles());
