@@ -17,8 +17,8 @@ import org.tallystick.perf.rig.ThisMachine;
 
 /** {@code tally gateway} or a FIX acceptor as a process with a fixed heap, which ends if that is not enough. */
 public final class GatewayProcess implements AutoCloseable {
-    public static final List<String> FLAGS =
-            List.of("-Xms512m", "-Xmx512m", "-XX:+UseParallelGC", "-XX:+ExitOnOutOfMemoryError");
+    public static final List<String> FLAGS = List.of(
+            "-Xms512m", "-Xmx512m", "-XX:+UseParallelGC", "-XX:FreqInlineSize=80", "-XX:+ExitOnOutOfMemoryError");
 
     /** The default heap of {@code tally fix}, of which the messages that it keeps for resends may take a quarter. */
     public static final List<String> FIX_FLAGS =
