@@ -24,6 +24,9 @@ public final class CheckpointIndex {
         public static final Spacing DEFAULT = new Spacing(25_000, 4);
     }
 
+    /** The directory within an index that searches for orders use. */
+    public static final String ORDERS = "orders";
+
     /** Less of the log without states is no reason to build. */
     private static final long SLACK_BYTES = 16 << 20;
 

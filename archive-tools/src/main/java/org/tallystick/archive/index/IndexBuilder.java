@@ -48,10 +48,13 @@ final class IndexBuilder {
         this.checkpoints = new ArrayList<>(index.checkpoints());
     }
 
-    /** Whether a builder writes files of this name. */
+    /** Whether an index has files of this name. */
     static boolean isOwn(Path file) {
         String name = file.getFileName().toString();
-        return name.equals(LOCK_FILE) || name.startsWith(IndexCatalog.FILE_NAME) || name.startsWith(StateFile.PREFIX);
+        return name.equals(LOCK_FILE)
+                || name.equals(CheckpointIndex.ORDERS)
+                || name.startsWith(IndexCatalog.FILE_NAME)
+                || name.startsWith(StateFile.PREFIX);
     }
 
     boolean build() {

@@ -22,6 +22,9 @@ final class EventScan implements EventHandler {
     /** What ended the reading before the end of the stream; null where nothing did. */
     String damage;
 
+    /** The number of the first event after those that were read. */
+    long nextSeq;
+
     int templateId;
     DirectBuffer buffer;
 
@@ -34,6 +37,7 @@ final class EventScan implements EventHandler {
     private long seq;
     private int length;
     private int found;
+    private long total;
 
     /** The visitor gets the events that pass the filter. It may change what the filter lets pass after them. */
     EventScan(Names names, EventSkim.Filter filter, Consumer<EventScan> visitor) {
@@ -51,7 +55,7 @@ final class EventScan implements EventHandler {
     /** Reads from the begin of a frame up to a position, {@link Long#MAX_VALUE} for the end. */
     EventScan read(NodeSource node, long from, long limit, JobProgress progress) {
         try (EventSkim skim = new EventSkim(node, from, limit, this::mayNeed, this)) {
-            long total = EventReader.end(node).nextSeq();
+            total = total > 0 ? total : EventReader.end(node).nextSeq();
             int frames = 0;
             while (skim.next()) {
                 if (++frames % FRAMES_A_LOOK == 0) {
@@ -59,6 +63,7 @@ final class EventScan implements EventHandler {
                 }
             }
             damage = skim.damage();
+            nextSeq = skim.nextSeq();
         }
         return this;
     }

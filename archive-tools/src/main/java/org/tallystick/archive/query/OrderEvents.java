@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.IntHashSet;
 import org.agrona.collections.LongHashSet;
 import org.tallystick.codecs.Xxh64;
 import org.tallystick.codecs.events.MessageHeaderDecoder;
@@ -38,13 +39,47 @@ final class OrderEvents {
     private final TradeBustedDecoder bust = new TradeBustedDecoder();
     private final OrderChangeRejectedDecoder rejected = new OrderChangeRejectedDecoder();
 
+    /** Whether events were skipped in which another order may have taken over a client id. */
+    private boolean hasSkipped;
+
+    /** Whether a rejected request was taken for a watched order's by such an id. The search must then be repeated in full. */
+    boolean isInDoubt;
+
     /** The name is a client order id or a text id. */
-    private record ClientId(int accountId, Object name) {}
+    record ClientId(int accountId, Object name) {
+        /** The id by which a rejected request has named an order. */
+        static ClientId of(OrderChangeRejectedDecoder request) {
+            return new ClientId(
+                    request.accountId(), hasNumber(request) ? request.origClOrdId() : request.origClOrdText());
+        }
+
+        /** Unlike a record's hash code, it is the same on every JVM. */
+        int key() {
+            return Mentions.keyOf((long) accountId << Integer.SIZE ^ name.hashCode());
+        }
+    }
 
     /** Collects an order's events from here on. Returns false if it does so already. */
     boolean watch(long orderId) {
         byOrder.putIfAbsent(orderId, new ArrayList<>());
         return orderIds.add(orderId);
+    }
+
+    /** The {@link Mentions} keys of the watched orders, and of the client ids that they hold. */
+    IntHashSet keys() {
+        IntHashSet keys = new IntHashSet();
+        byOrder.keySet().forEach(orderId -> keys.add(Mentions.keyOf(orderId)));
+        holders.forEach((name, orderId) -> {
+            if (byOrder.containsKey(orderId)) {
+                keys.add(name.key());
+            }
+        });
+        return keys;
+    }
+
+    /** Notes that the search has passed over events, none of which had one of its {@link #keys}. */
+    void onSkipped() {
+        hasSkipped |= !holders.isEmpty();
     }
 
     /** The hash of the text id at an offset, which is padded with zeros. */
@@ -74,7 +109,7 @@ final class OrderEvents {
                 orderIds.contains(rejected.wrapAndApplyHeader(buffer, offset, header)
                                 .orderId())
                         || clOrdIds.contains(rejected.origClOrdId())
-                        || !textHashes.isEmpty() && !hasNumber();
+                        || !textHashes.isEmpty() && !hasNumber(rejected);
             default -> templateId == TradeBustedDecoder.TEMPLATE_ID;
         };
     }
@@ -83,8 +118,8 @@ final class OrderEvents {
         return terms != null && textHashes.contains(hashOfText(terms));
     }
 
-    private boolean hasNumber() {
-        return rejected.origClOrdId() != OrderChangeRejectedDecoder.origClOrdIdNullValue();
+    private static boolean hasNumber(OrderChangeRejectedDecoder request) {
+        return request.origClOrdId() != OrderChangeRejectedDecoder.origClOrdIdNullValue();
     }
 
     void take(EventScan event) {
@@ -108,9 +143,9 @@ final class OrderEvents {
             add(bust.sellOrderId(), event);
         } else if (event.templateId == OrderChangeRejectedDecoder.TEMPLATE_ID) {
             rejected.wrapAndApplyHeader(event.buffer, event.offset, header);
-            ClientId name =
-                    new ClientId(rejected.accountId(), hasNumber() ? rejected.origClOrdId() : rejected.origClOrdText());
-            add(holders.getOrDefault(name, rejected.orderId()), event);
+            Long holder = holders.get(ClientId.of(rejected));
+            boolean isWanted = add(holder == null ? rejected.orderId() : holder, event);
+            isInDoubt |= isWanted && holder != null && hasSkipped;
         }
     }
 

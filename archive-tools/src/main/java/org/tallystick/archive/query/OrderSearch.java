@@ -30,7 +30,7 @@ import org.tallystick.node.storage.StorageException;
 
 /**
  * Finds all events of orders, by the exchange's id or by the client's. Every search goes on to the end of the record, because a bust
- * or a rejected request may name an order at any time after its end.
+ * or a rejected request may name an order at any time after its end. An {@link OrderIndex} lets it skip most of the way.
  */
 public record OrderSearch(NodeSource node, JobProgress progress) {
     /** Terms in which a bisection step looks for a new order, before it settles for an earlier begin. */
@@ -44,22 +44,30 @@ public record OrderSearch(NodeSource node, JobProgress progress) {
 
     /** The life of the order with this id of the exchange; a {@link StorageException} if there was none. */
     public OrderLives byOrderId(long orderId) {
+        return byOrderId(orderId, null);
+    }
+
+    /** The same with an index of the node's events, which may be null. */
+    public OrderLives byOrderId(long orderId, OrderIndex index) {
         Names names = new Names();
         long namedUpToSeq = Definitions.fromSnapshot(node, Long.MAX_VALUE, names);
         long from = positionBefore(orderId, namedUpToSeq);
         OrderEvents events = watch(Set.of(orderId));
-        String damage = collect(events, names, from);
+        String damage = collect(events, names, from, Long.MAX_VALUE, index);
+        if (events.isInDoubt) {
+            return byOrderId(orderId);
+        }
         List<FoundEvent> found = events.byOrder.get(orderId);
         if (found.isEmpty()) {
             throw missing("order " + OrderNumber.text(orderId), damage);
         }
         if (from > begin() && !found.stream().allMatch(event -> event.isNamedBy(names))) {
             // A snapshot lacks what was removed before it.
-            EventScan earlier = new EventScan(new Names(), (topic, template, buffer, offset) -> false, event -> {})
-                    .read(node, begin(), from, progress);
-            earlier.names.add(names);
-            names.add(earlier.names);
-            damage = damage == null ? earlier.damage : damage;
+            Names earlier = new Names();
+            String earlierDamage = collect(new OrderEvents(), earlier, begin(), from, index);
+            earlier.add(names);
+            names.add(earlier);
+            damage = damage == null ? earlierDamage : damage;
         }
         return lives(events, List.of(), names, damage);
     }
@@ -99,7 +107,8 @@ public record OrderSearch(NodeSource node, JobProgress progress) {
         }
         if (named.lacksEarlierEvents) {
             events = watch(events.byOrder.keySet());
-            damage = collect(events, names, positionBefore(events.byOrder.firstKey(), Long.MAX_VALUE));
+            long from = positionBefore(events.byOrder.firstKey(), Long.MAX_VALUE);
+            damage = collect(events, names, from, Long.MAX_VALUE, null);
         }
         return lives(events, named.rejected, names, damage);
     }
@@ -115,8 +124,10 @@ public record OrderSearch(NodeSource node, JobProgress progress) {
     }
 
     /** Returns what ended the reading early, or null. */
-    private String collect(OrderEvents events, Names names, long from) {
-        return new EventScan(names, events::mayNeed, events::take).read(node, from, Long.MAX_VALUE, progress).damage;
+    private String collect(OrderEvents events, Names names, long from, long limit, OrderIndex index) {
+        return index == null
+                ? new EventScan(names, events::mayNeed, events::take).read(node, from, limit, progress).damage
+                : index.collect(events, names, from, limit, progress);
     }
 
     /** The begin of a term that is neither after an order's entry nor after an event. Order ids rise, also across a restore. */

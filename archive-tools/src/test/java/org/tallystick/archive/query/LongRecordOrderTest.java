@@ -1,17 +1,24 @@
 package org.tallystick.archive.query;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tallystick.codecs.EventStreamFormat.TERM_LENGTH;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.tallystick.archive.scenario.Scenario;
 import org.tallystick.archive.scenario.ScenarioClient;
 import org.tallystick.archive.source.EventReader;
@@ -42,7 +49,11 @@ class LongRecordOrderTest {
     private static long renamed;
     private static long resting;
     private static long afterRestore;
+    private static long sameClOrdId;
     private static long newest;
+
+    @TempDir
+    private Path index;
 
     @BeforeAll
     static void trade() {
@@ -82,10 +93,24 @@ class LongRecordOrderTest {
         bob = node.client("BOB", "restored");
         alice.limit(ALICE, 6, ABC, Side.SELL, 1_030, 5);
         afterRestore = lastOrder();
+        ScenarioClient lateOps = node.client(Scenario.OPERATOR, "late");
+        fill(bob, 3);
+
+        // None of the next four terms defines a name, and each has one way to concern an older order.
+        alice.order(ALICE, 1, ABC, Side.BUY, 900, 1, TimeInForce.IOC);
+        sameClOrdId = lastOrder();
         fill(bob, 4);
+        bob.order(BOB, 2, ABC, Side.BUY, 1_030, 15, TimeInForce.IOC);
+        long lastTrade = node.engine().venue().exchange().nextTradeId() - 1;
+        fill(bob, 5);
+        lateOps.command("TradeBustRequest instrumentId=1 tradeId=" + lastTrade);
+        fill(bob, 6);
+        alice.change(ABC).account(ALICE).id(1).cancel();
+        alice.change(ABC).account(ALICE).id(4).cancel();
+        fill(bob, 7);
 
         node.snapshot();
-        node.client(Scenario.OPERATOR, "late").command("RenameRequest instrumentId=1 newSymbol=XYZ");
+        lateOps.command("RenameRequest instrumentId=1 newSymbol=XYZ");
         alice.change(ABC).account(ALICE).orderId(filled).cancel();
         alice.limit(ALICE, 7, ABC, Side.SELL, 1_040, 5);
         newest = lastOrder();
@@ -112,6 +137,81 @@ class LongRecordOrderTest {
 
     private static String life(NodeSource source, long orderId) {
         return text(new OrderSearch(source, JobProgress.NONE).byOrderId(orderId));
+    }
+
+    private OrderLives withIndex(NodeSource source, long orderId) {
+        return new OrderSearch(source, JobProgress.NONE).byOrderId(orderId, new OrderIndex(source, index, TERM_LENGTH));
+    }
+
+    private Path fileOfTerm(long term) {
+        return index.resolve("orders/" + term * TERM_LENGTH);
+    }
+
+    @Test
+    void shouldTellTheSameWithAnIndexAsWithout() {
+        withIndex(node, filled);
+
+        for (long order : List.of(ofDelisted, filled, renamed, resting, afterRestore, sameClOrdId, newest)) {
+            assertEquals(life(node, order), text(withIndex(node, order)));
+        }
+        assertTrue(life(node, afterRestore).matches("(?s).*TRADE .*BUST.*"), life(node, afterRestore));
+        assertTrue(life(node, sameClOrdId).contains("REJECTED"));
+        assertFalse(life(node, ofDelisted).contains("REJECTED"));
+        assertThrows(StorageException.class, () -> withIndex(node, afterRestore - 1));
+    }
+
+    @Test
+    void shouldSkipTheTermsThatAnEarlierSearchHasIndexed() {
+        Watched first = new Watched(false, position -> false);
+        Watched second = new Watched(false, position -> false);
+        withIndex(first, newest);
+
+        assertEquals(life(node, filled), text(withIndex(second, filled)));
+        assertTrue(first.bytes > 7L * TERM_LENGTH, () -> first.bytes + " bytes");
+        assertTrue(second.bytes < 4L * TERM_LENGTH, () -> second.bytes + " bytes");
+    }
+
+    @Test
+    void shouldRebuildAFileOfTheIndexThatIsDamagedOrOfOtherEvents() throws IOException {
+        withIndex(node, filled);
+        byte[] ofTrade = Files.readAllBytes(fileOfTerm(4));
+        byte[] ofBust = Files.readAllBytes(fileOfTerm(5));
+        Files.copy(fileOfTerm(3), fileOfTerm(4), StandardCopyOption.REPLACE_EXISTING);
+        Files.write(fileOfTerm(5), Arrays.copyOf(Arrays.copyOf(ofBust, 3 * Long.BYTES), ofBust.length));
+        Files.write(fileOfTerm(6), new byte[0]);
+
+        assertEquals(life(node, afterRestore), text(withIndex(node, afterRestore)));
+        assertArrayEquals(ofTrade, Files.readAllBytes(fileOfTerm(4)));
+        assertArrayEquals(ofBust, Files.readAllBytes(fileOfTerm(5)));
+    }
+
+    @Test
+    void shouldIndexNoTermWhoseEndIsMissing() {
+        NodeSource source = new Watched(true, position -> position / 4_096 == 5L * TERM_LENGTH / 4_096 - 1);
+
+        String damage = withIndex(source, afterRestore).damage();
+
+        assertTrue(damage.contains("the frame at position 20,971,520 begins with event"), damage);
+        assertTrue(Files.exists(fileOfTerm(3)));
+        assertFalse(Files.exists(fileOfTerm(4)));
+    }
+
+    @Test
+    void shouldDeleteTheIndexOfPurgedTerms() throws IOException {
+        withIndex(node, filled);
+        Files.delete(fileOfTerm(6));
+
+        assertEquals(
+                life(node, afterRestore), text(withIndex(new PurgedNode(node, 0, 2L * TERM_LENGTH), afterRestore)));
+        assertFalse(Files.exists(fileOfTerm(1)));
+        assertTrue(Files.exists(fileOfTerm(2)));
+    }
+
+    @Test
+    void shouldSearchWhereNoIndexCanBeWritten() throws IOException {
+        Files.createFile(index.resolve("orders"));
+
+        assertEquals(life(node, filled), text(withIndex(node, filled)));
     }
 
     @Test

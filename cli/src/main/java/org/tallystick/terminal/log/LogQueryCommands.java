@@ -13,6 +13,7 @@ import org.tallystick.archive.query.BookAt;
 import org.tallystick.archive.query.BookText;
 import org.tallystick.archive.query.CloseOutSearch;
 import org.tallystick.archive.query.Explanation;
+import org.tallystick.archive.query.OrderIndex;
 import org.tallystick.archive.query.OrderLives;
 import org.tallystick.archive.query.OrderSearch;
 import org.tallystick.archive.query.Past;
@@ -305,6 +306,9 @@ final class LogQueryCommands {
         @Mixin
         private LogSources sources;
 
+        @Mixin
+        private IndexOptions indexOptions;
+
         @Option(names = "--json", description = "Print one JSON object.")
         private boolean json;
 
@@ -335,9 +339,11 @@ final class LogQueryCommands {
                 if (clOrdText != null) {
                     return search.byClOrdText(clOrdText, account);
                 }
-                return clOrdId == null
-                        ? search.byOrderId(checked("", () -> OrderNumber.parse(orderId)))
-                        : search.byClOrdId(clOrdId, account);
+                if (clOrdId != null) {
+                    return search.byClOrdId(clOrdId, account);
+                }
+                return search.byOrderId(
+                        checked("", () -> OrderNumber.parse(orderId)), indexOptions.orders(node, sources));
             }
         }
     }
@@ -446,8 +452,7 @@ final class LogQueryCommands {
             @Option(
                     names = "--index",
                     paramLabel = "DIR",
-                    description =
-                            "Folder of the log's checkpoint index; default: NODE_DIR.index, beside the node's folder.")
+                    description = "Folder of the log's index; default: NODE_DIR.index, beside the node's folder.")
             private Path folder;
 
             @Option(
@@ -464,6 +469,18 @@ final class LogQueryCommands {
             past.notes().forEach(note -> err.println("tally: " + note));
             err.flush();
             return past;
+        }
+
+        /** The index for a search by order id; null if none is wanted, or if the record has no place for one. */
+        OrderIndex orders(NodeSource node, LogSources sources) {
+            if (choice == null) {
+                return node.path() == null ? null : new OrderIndex(node, CheckpointIndex.beside(node));
+            }
+            if (choice.isNotWanted) {
+                return null;
+            }
+            sources.checkOutside(choice.folder);
+            return new OrderIndex(node, choice.folder);
         }
 
         /** A job that says how long it takes to make the index, if there is to be one. */

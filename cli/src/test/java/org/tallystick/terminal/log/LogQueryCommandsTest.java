@@ -176,6 +176,15 @@ final class LogQueryCommandsTest {
     }
 
     @Test
+    void shouldSearchForAnOrderWithoutAnIndexButKeepNoneInTheNodesFolder() {
+        assertEquals(ExitCodes.DONE, log("order", "1", "--no-index"), err::toString);
+        assertTrue(out.toString().startsWith("order #1: BUY ABC"), out::toString);
+
+        assertEquals(ExitCodes.WRONG_USAGE, log("order", "1", "--index=" + node.resolve("index")));
+        assertTrue(err.toString().contains("lies in the folder of the node"), err::toString);
+    }
+
+    @Test
     void shouldTellTheLifeOfAnOrderByItsClientsName() {
         assertEquals(
                 ExitCodes.DONE, log("order", "--cl-ord-id", "3", "--account", "FLOW/BOB", "--json"), err::toString);
