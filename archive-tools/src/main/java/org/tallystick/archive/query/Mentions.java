@@ -73,22 +73,22 @@ final class Mentions {
         }
     }
 
-    /** The content of a file. {@code runningHash} is that of the frame after the stretch, and so identifies its events. */
-    byte[] encode(long runningHash) {
+    /** The content of a file. It is valid only for a reader that expects the same identity. */
+    byte[] encode(long identity) {
         ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + keys.size() * Integer.BYTES + Long.BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN);
-        out.putLong(runningHash).putLong(firstEntered).putLong(lastEntered);
+        out.putLong(identity).putLong(firstEntered).putLong(lastEntered);
         keys.forEachInt(out::putInt);
         return out.putLong(Xxh64.hash(new UnsafeBuffer(out), 0, out.position(), FORMAT))
                 .array();
     }
 
-    /** Whether the content of a file is whole, and was made from the events before a frame with this hash. */
-    static boolean isValid(byte[] file, long runningHash) {
+    /** Whether the content of a file is whole, and has this identity. */
+    static boolean isValid(byte[] file, long identity) {
         ByteBuffer in = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
         int end = file.length - Long.BYTES;
         return end >= HEADER_BYTES
-                && in.getLong() == runningHash
+                && in.getLong() == identity
                 && in.getLong(end) == Xxh64.hash(new UnsafeBuffer(file), 0, end, FORMAT);
     }
 

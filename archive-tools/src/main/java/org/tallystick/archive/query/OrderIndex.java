@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
 import org.tallystick.archive.index.CheckpointIndex;
 import org.tallystick.archive.source.EventSkim;
 import org.tallystick.archive.source.JobProgress;
@@ -69,8 +71,8 @@ public final class OrderIndex {
             if (boundary == null) {
                 return scan.read(node, begin, limit, progress).damage;
             }
-            byte[] file = load(end - stretchBytes);
-            boolean isKnown = Mentions.isValid(file, boundary.runningHash);
+            byte[] file = load(end - stretchBytes, boundary);
+            boolean isKnown = file.length > 0;
             if (isKnown && !Mentions.concern(file, events)) {
                 events.onSkipped();
             } else {
@@ -89,7 +91,7 @@ public final class OrderIndex {
                     scan.nextSeq, end, boundary.nextSeq);
         }
         if (scan.damage == null && mentions != null) {
-            save(begin, mentions.encode(boundary.runningHash));
+            save(begin, boundary);
         }
     }
 
@@ -112,19 +114,28 @@ public final class OrderIndex {
         }
     }
 
-    private byte[] load(long position) {
+    /** Ties a file to its events, and to this directory: an index that came with a copy of the record could hide a bust. */
+    private long identity(Boundary boundary) throws IOException {
+        return boundary.runningHash
+                + Objects.hashCode(
+                        Files.readAttributes(folder, BasicFileAttributes.class).fileKey());
+    }
+
+    /** The file of a stretch; empty if there is no valid one. */
+    private byte[] load(long position, Boundary boundary) {
         try {
-            return Files.readAllBytes(folder.resolve(Long.toString(position)));
+            byte[] file = Files.readAllBytes(folder.resolve(Long.toString(position)));
+            return Mentions.isValid(file, identity(boundary)) ? file : new byte[0];
         } catch (IOException e) {
             return new byte[0];
         }
     }
 
-    private void save(long position, byte[] content) {
+    private void save(long position, Boundary boundary) {
         try {
             OwnerOnly.createDirectory(folder.getParent());
             AtomicFile.ownerOnly(OwnerOnly.createDirectory(folder).resolve(Long.toString(position)))
-                    .write(content);
+                    .write(mentions.encode(identity(boundary)));
             if (!isPruned) {
                 isPruned = true;
                 deletePurged();

@@ -186,6 +186,21 @@ class LongRecordOrderTest {
     }
 
     @Test
+    void shouldNotTrustACopiedIndex(@TempDir Path elsewhere) throws IOException {
+        withIndex(node, filled);
+        Path original = Files.move(index.resolve("orders"), elsewhere.resolve("orders"));
+        Files.createDirectory(index.resolve("orders"));
+        for (Path file : List.of(fileOfTerm(3), fileOfTerm(4), fileOfTerm(5), fileOfTerm(6))) {
+            Files.copy(original.resolve(file.getFileName()), file);
+        }
+        Watched source = new Watched(false, position -> false);
+
+        withIndex(source, filled);
+
+        assertTrue(source.bytes > 7L * TERM_LENGTH, () -> source.bytes + " bytes");
+    }
+
+    @Test
     void shouldIndexNoTermWhoseEndIsMissing() {
         NodeSource source = new Watched(true, position -> position / 4_096 == 5L * TERM_LENGTH / 4_096 - 1);
 
